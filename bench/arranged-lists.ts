@@ -3,10 +3,10 @@
 // Usage: `node bench/arranged-lists.ts [prefix of a list's path]`
 import {sql} from 'kysely'
 import {type Client, serve} from '../test/support/app.ts'
-import {arrangedLists} from '../test/support/arranged-lists.ts'
+import {sortableListCases} from '../test/support/arranged-lists.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {signedInClient} from '../test/support/people.ts'
-import {copyId, copyOfficials, copyRows} from './copy-rows.ts'
+import {copiedRowIdSql, copyOfficials, copyRows} from './copy-rows.ts'
 import {reportBenchmark} from './ratio.ts'
 
 type Link = {href: string}
@@ -39,11 +39,11 @@ async function compare(client: Client, plainPath: string, href: string) {
 
 const deps = await seeded(t, exampleProvince)
 await copyOfficials(deps, officials)
-await copyRows(deps, 'position', officials, {id: copyId('P'), number: sql`10000 + nth`}, sql`1 = 1`)
+await copyRows(deps, 'position', officials, {id: copiedRowIdSql('P'), number: sql`10000 + nth`}, sql`1 = 1`)
 await sql`update official set position_id = concat('P', substr(id, 2)) where id like 'C%'`.execute(deps.db)
-await copyRows(deps, 'finding', findings, {id: copyId('F')}, sql`state = 'closed'`)
+await copyRows(deps, 'finding', findings, {id: copiedRowIdSql('F')}, sql`state = 'closed'`)
 const nobody = await serve(t, deps)
-const chosenLists = arrangedLists.filter(({isMain, path}) => isMain && path.startsWith(process.argv[2] ?? '/'))
+const chosenLists = sortableListCases.filter(({isMain, path}) => isMain && path.startsWith(process.argv[2] ?? '/'))
 
 for (const {account, path: listPath} of chosenLists) {
   // The tests' URL filters the staff list, so the filter is removed to measure the whole list.

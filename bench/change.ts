@@ -4,7 +4,7 @@ import {closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync} from
 import {join} from 'node:path'
 import {buildAbility, consoleActor, migrate, openDatabase, transact} from '#core'
 import {newId, readKeys, systemClock} from '#lib'
-import {databaseUrlIn} from './databases.ts'
+import {createBenchDatabaseUrl} from './databases.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const rounds = 9
@@ -12,7 +12,7 @@ const changesPerRound = 400
 
 // The folder is on the disk that the real database would use, not in memory.
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
-const db = openDatabase(await databaseUrlIn(folder))
+const db = openDatabase(await createBenchDatabaseUrl(folder))
 try {
   await migrate(db)
   const deps = {db, clock: systemClock(), keys: readKeys(join(folder, 'keys')), listeners: []}

@@ -12,7 +12,7 @@ import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
 import {type Database, type Deps, inBatches, isDatabaseServer, migrate, openDatabase, readConfig, transact} from '#core'
 import {listRulePeriods, parseSubjectFacts, requireCatalogueRule} from '#core/rules/engine'
-import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
+import {evaluateWithJsonRulesEngine} from '#core/rules/engine/evaluate.ts'
 import {fixedDateClock, newId} from '#lib'
 import {compliance, findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue, listRulesOfSubject} from '#modules/compliance/catalogue.ts'
@@ -111,7 +111,8 @@ async function engineAlone(deps: Deps): Promise<() => Promise<void>> {
   })
   return async () => {
     for (const facts of read)
-      for (const {rule, periods} of judgings) await evaluateByEngine(rule, periods, {asOf: today, calendar, facts})
+      for (const {rule, periods} of judgings)
+        await evaluateWithJsonRulesEngine(rule, periods, {asOf: today, calendar, facts})
   }
 }
 

@@ -40,17 +40,17 @@ export async function updateStatistics(db: Deps['db'], ...tables: string[]): Pro
 
 const padded = (digits: number) => sql`substr(concat(${'0'.repeat(digits)}, nth), ${sql.lit(-digits)})`
 
-export const copyId = (letter: string) => sql`concat(${letter}, ${padded(25)})`
+export const copiedRowIdSql = (letter: string) => sql`concat(${letter}, ${padded(25)})`
 
 /** Adds `count` copies of existing officials, each with an employment contract and one compliance check result. */
 export async function copyOfficials(deps: Deps, count: number): Promise<void> {
   const others = sql`unit_id not in (select id from unit where kind = 'audit-unit')`
   // one in 35 retires each year
   const retiresOn = sql`concat(2026 + nth % 35, '-10-01')`
-  const own = {id: copyId('C'), national_id_index: padded(64), retires_on: retiresOn}
+  const own = {id: copiedRowIdSql('C'), national_id_index: padded(64), retires_on: retiresOn}
   await copyRows(deps, 'official', count, own, others)
-  const contract = {id: copyId('E'), entry_id: copyId('E'), official_id: copyId('C')}
+  const contract = {id: copiedRowIdSql('E'), entry_id: copiedRowIdSql('E'), official_id: copiedRowIdSql('C')}
   await copyRows(deps, 'official_entry', count, contract, sql`kind = 'contract' and superseded_at is null`)
-  const result = {id: copyId('R'), subject_id: copyId('C')}
+  const result = {id: copiedRowIdSql('R'), subject_id: copiedRowIdSql('C')}
   await copyRows(deps, 'rule_result', count, result, sql`subject = 'official' and ${others}`)
 }

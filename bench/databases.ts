@@ -18,7 +18,7 @@ export type DatabaseFiller = (db: Kysely<Database>) => Promise<string>
  */
 export type FilledDatabase = {url: string; cookies: [string, ...string[]]}
 
-export const connections = 16
+export const benchConnectionCount = 16
 
 async function createMoreSessions(db: Kysely<Database>, cookie: string): Promise<FilledDatabase['cookies']> {
   const tokenHash = hashToken(cookie.slice(cookie.indexOf('=') + 1))
@@ -29,7 +29,7 @@ async function createMoreSessions(db: Kysely<Database>, cookie: string): Promise
     .executeTakeFirstOrThrow()
   const cookies: FilledDatabase['cookies'] = [cookie]
   const now = new Date().toISOString()
-  while (cookies.length < connections)
+  while (cookies.length < benchConnectionCount)
     cookies.push(`${sessionCookie}=${await openSession(db, {accountId, now, address: '127.0.0.1', agent: 'bench'})}`)
   return cookies
 }
@@ -47,7 +47,10 @@ async function migrateAndFill(url: string, fill: DatabaseFiller, tables: string[
 }
 
 /** Fills a temporary embedded database, in memory if possible, and runs `use` on it. */
-export async function onEmbedded<T>(fill: DatabaseFiller, use: (on: FilledDatabase) => Promise<T>): Promise<T> {
+export async function withEmbeddedBenchDatabase<T>(
+  fill: DatabaseFiller,
+  use: (on: FilledDatabase) => Promise<T>,
+): Promise<T> {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-bench-'))
   try {
     return await use(await migrateAndFill(`sqlite:${join(folder, 'bench.db')}`, fill, []))
@@ -78,5 +81,5 @@ export async function onServer<T>(
 }
 
 /** A file in `folder`, or a database on the server that `npm run bench -- --mariadb` has started. */
-export const databaseUrlIn = async (folder: string): Promise<string> =>
+export const createBenchDatabaseUrl = async (folder: string): Promise<string> =>
   process.env.TEST_DATABASE_SERVER ? freshDatabaseUrl() : `sqlite:${join(folder, 'bench.db')}`

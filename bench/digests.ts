@@ -11,7 +11,7 @@ import {person, signedInClient} from '../test/support/people.ts'
 import {testEmailAddress} from '../test/support/services/notices.ts'
 import {setConfirmedEmail} from '../test/support/services/smtp.ts'
 import {taskSourceForAllUsers} from '../test/support/tasks.ts'
-import {mailServer} from './mail-server.ts'
+import {startBenchMailServer} from './mail-server.ts'
 import {measureMedianTimes, reportBenchmark} from './ratio.ts'
 
 const people = Number(process.argv[2] ?? 5000)
@@ -38,7 +38,7 @@ for (let at = 0; at < people; at++) {
   })
   officialsWithAccount.add(id)
 }
-const server = await mailServer(t)
+const server = await startBenchMailServer(t)
 deps.config.mail = server
 for (const {id} of await deps.db.selectFrom('account').select('id').execute())
   await setConfirmedEmail(deps, id, testEmailAddress(id))

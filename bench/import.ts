@@ -12,9 +12,9 @@ import {parseSheets} from '#lib/sheets/parse'
 import {selectImportTables} from '#lib/tables/parts.ts'
 import {createQuestionCollector} from '#lib/tables/question-collector.ts'
 import {importOfficials, parseUnitsCsv, seedUnits} from '#modules/personnel'
-import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
-import {privateServer} from '../test/support/servers/mariadb.ts'
-import {exampleUnits, generatedToday, officialsWorkbook} from './officials-generator.ts'
+import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
+import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
+import {exampleUnits, generatedOfficialsReferenceDate, officialsWorkbook} from './officials-generator.ts'
 import {median, reportBenchmark, startFlags} from './ratio.ts'
 
 const rounds = 3
@@ -61,7 +61,11 @@ async function measureTableDetection(file: string): Promise<void> {
   const sheets = await parseSheets(readFileSync(file))
   const known = exampleUnits()
   const start = performance.now()
-  selectImportTables(sheets, officialsForm(known, generatedToday), createQuestionCollector({}))
+  selectImportTables(
+    sheets,
+    buildPersonnelImportFormat(known, generatedOfficialsReferenceDate),
+    createQuestionCollector({}),
+  )
   process.stdout.write(JSON.stringify({ms: performance.now() - start, mb: 0} satisfies Run))
 }
 
@@ -187,7 +191,7 @@ async function compare({name, fresh}: DatabaseTarget, file: string, many: string
 async function compareAll(): Promise<void> {
   // The folder is on the disk that the real database would use, not in memory.
   const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
-  const server = await privateServer()
+  const server = await startTestDatabaseServer()
   try {
     const file = join(folder, 'small.xlsx')
     const many = join(folder, 'large.xlsx')

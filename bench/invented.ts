@@ -3,7 +3,7 @@
 /** An id in the program's format, made of a letter for the kind of row and its number. */
 export const syntheticId = (letter: string, at: number): string => letter + String(at).padStart(25, '0')
 
-export const surnameBegins = [
+export const surnamePrefixes = [
   'แสน',
   'พรม',
   'แก้ว',
@@ -41,7 +41,7 @@ export const surnameMiddles = [
   'งาม',
 ]
 
-export const surnameEnds = [
+export const surnameSuffixes = [
   'โคตร',
   'มุก',
   'ภักดี',

@@ -18,7 +18,7 @@ import {depsWithDatabase} from '../test/support/app.ts'
 import {createEngagementInState} from '../test/support/audit/working-papers.ts'
 import {person} from '../test/support/people.ts'
 import {insertExampleUnits} from '../test/support/personnel/province.ts'
-import {privateServer} from '../test/support/servers/mariadb.ts'
+import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
 import {paymentsWorkbook} from './payments-workbook.ts'
 import {reportBenchmark, startFlags} from './ratio.ts'
 
@@ -26,7 +26,7 @@ const count = Number(process.argv[2] ?? 500_000)
 const kind = process.argv.includes('contracts') ? 'contracts' : 'payments'
 // The folder is on the disk that the real database would use, not in memory.
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
-const mariadb = process.argv.includes('mariadb') ? await privateServer() : null
+const mariadb = process.argv.includes('mariadb') ? await startTestDatabaseServer() : null
 const url = await newDatabase('bench')
 
 type Page = {location: string; progress?: object; running?: object; rowCount: number; form: {version: number}}

@@ -2,12 +2,12 @@
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import type {Deps, MailConfig} from '#core'
-import {withMail} from '../test/support/services/smtp.ts'
+import {startTestMailServer} from '../test/support/services/smtp.ts'
 
-export async function mailServer(t: {teardown(close: () => void): unknown}): Promise<MailConfig> {
+export async function startBenchMailServer(t: {teardown(close: () => void): unknown}): Promise<MailConfig> {
   const server = fork(import.meta.filename)
   t.teardown(() => void server.kill())
   return (await once(server, 'message'))[0] as MailConfig
 }
 
-if (import.meta.main) process.send?.((await withMail({teardown() {}}, {config: {}} as Deps)).config)
+if (import.meta.main) process.send?.((await startTestMailServer({teardown() {}}, {config: {}} as Deps)).config)

@@ -5,7 +5,7 @@ import {queueMail, sendDueMail} from '#services/mail'
 import {mailIntervalMs} from '#services/mail/send-loop.ts'
 import {serve, testDeps} from '../test/support/app.ts'
 import {person} from '../test/support/people.ts'
-import {mailServer} from './mail-server.ts'
+import {startBenchMailServer} from './mail-server.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 5000)
@@ -13,7 +13,7 @@ const teardowns: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 
 const deps = await testDeps(t)
-deps.config.mail = await mailServer(t)
+deps.config.mail = await startBenchMailServer(t)
 const {caller, cookie} = await person(deps)
 const client = (await serve(t, deps)).as(cookie)
 const medianPageMsDuring = async (act: Promise<unknown>) => {

@@ -1,16 +1,16 @@
 // Makes any number of invented officials. They come from a fixed seed, so they are the same every time.
 import {readFileSync} from 'node:fs'
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {isGroup, levelsByPositionType} from '#modules/personnel'
 import {type PositionLevel, type PositionType, salaryCeiling} from '#modules/personnel/position/position-level.ts'
 import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
 import {personnelWorkbookColumns} from '#modules/personnel/workbook/columns.ts'
 import type {ImportUnit} from '#modules/personnel/workbook/unit-lookup.ts'
 import {addDays, addYears, type Day, formatDay} from '#thai'
-import {surnameBegins, surnameEnds, surnameMiddles} from './invented.ts'
+import {surnameMiddles, surnamePrefixes, surnameSuffixes} from './invented.ts'
 
 /** The day on which the generated officials are in service. */
-export const generatedToday: Day = '2027-01-15'
+export const generatedOfficialsReferenceDate: Day = '2027-01-15'
 
 const seed = 25_700
 const men = [
@@ -77,12 +77,12 @@ export const generateOfficials = (count: number, units: readonly ImportUnit[]): 
 export const officialsWorkbook = (count: number): Promise<Uint8Array> =>
   writeWorkbook({sheet: 'บุคลากร', headings: generatedHeadings, rows: officials(count, exampleUnits())})
 
-function textOf(cell: WrittenCell): string {
+function textOf(cell: ExportCellValue): string {
   if (cell === null) return ''
   return typeof cell === 'object' ? formatDay(cell.date, 'th', 'numeric') : String(cell)
 }
 
-function officials(count: number, units: readonly ImportUnit[]): WrittenCell[][] {
+function officials(count: number, units: readonly ImportUnit[]): ExportCellValue[][] {
   const random = generator(seed)
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   return Array.from({length: count}, (_, at) => official(at, units, byId, random))
@@ -108,11 +108,11 @@ function official(
   units: readonly ImportUnit[],
   byId: ReadonlyMap<string, ImportUnit>,
   random: Random,
-): WrittenCell[] {
+): ExportCellValue[] {
   const isMan = random.below(2) === 0
   const unit = units[1 + (at % (units.length - 1))]!
   const office = isGroup(unit) ? byId.get(unit.parentId ?? '') : unit
-  const birth = addDays(addYears(generatedToday, -59), random.below(34 * 365))
+  const birth = addDays(addYears(generatedOfficialsReferenceDate, -59), random.below(34 * 365))
   const entered = addDays(addYears(birth, 22), random.below(2 * 365))
   const since = addDays(entered, random.below(300))
   const day = dayStyles[at % dayStyles.length]!
@@ -121,7 +121,7 @@ function official(
     nationalId(at, random),
     isMan ? 'นาย' : random.of(['นาง', 'นางสาว', 'น.ส.']),
     random.of(isMan ? men : women),
-    random.of(surnameBegins) + random.of(surnameMiddles) + random.of(surnameEnds),
+    random.of(surnamePrefixes) + random.of(surnameMiddles) + random.of(surnameSuffixes),
     day(birth),
     day(entered),
     post.personnelType,
@@ -141,7 +141,7 @@ function official(
 }
 
 /** The date formats that different offices use in their workbooks. */
-const dayStyles: readonly ((day: Day) => WrittenCell)[] = [
+const dayStyles: readonly ((day: Day) => ExportCellValue)[] = [
   (day) => formatDay(day, 'th', 'short'),
   (day) => formatDay(day, 'th', 'numeric'),
   (day) => ({date: day}),
@@ -160,7 +160,7 @@ function positionOf(random: Random): {
     return {personnelType: random.of(['พนักงานราชการ', 'ลูกจ้างประจำ']), type, level: null, salary}
   }
   const level = levelsByPositionType[type][random.below(3)]!
-  const ceiling = (salaryCeiling(type, level, generatedToday) ?? 2_000_000) / 100
+  const ceiling = (salaryCeiling(type, level, generatedOfficialsReferenceDate) ?? 2_000_000) / 100
   return {personnelType: 'ข้าราชการ', type, level, salary: Math.floor((ceiling * (60 + random.below(40))) / 1000) * 10}
 }
 

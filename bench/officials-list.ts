@@ -4,8 +4,8 @@
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
-import {privateServer} from '../test/support/servers/mariadb.ts'
-import {type DatabaseFiller, type FilledDatabase, onEmbedded, onServer} from './databases.ts'
+import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
+import {type DatabaseFiller, type FilledDatabase, onServer, withEmbeddedBenchDatabase} from './databases.ts'
 import {generateLoad} from './officials-list/load.ts'
 import {fillBenchRegister} from './officials-list/rows.ts'
 import {median, reportBenchmark, startFlags} from './ratio.ts'
@@ -65,8 +65,8 @@ async function measure(name: string, {url, cookies}: FilledDatabase): Promise<vo
 }
 
 const filling: DatabaseFiller = (db) => fillBenchRegister(db, officials)
-await onEmbedded(filling, (filled) => measure('embedded', filled))
-const server = await privateServer()
+await withEmbeddedBenchDatabase(filling, (filled) => measure('embedded', filled))
+const server = await startTestDatabaseServer()
 try {
   await onServer(server.address, ['official'], filling, (filled) => measure('MariaDB', filled))
 } finally {

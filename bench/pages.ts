@@ -7,12 +7,12 @@ import {duplicatesPath} from '#modules/personnel/duplicate/former-file.ts'
 import {rosterPath} from '#modules/personnel/roster/roster.ts'
 import {type Client, depsWithDatabase, serve} from '../test/support/app.ts'
 import {emptyDatabaseUrl} from '../test/support/database.ts'
-import {exampleImageKeys, exampleProvince, seeded} from '../test/support/example.ts'
-import {loadExampleImage} from '../test/support/example-image.ts'
+import {exampleEncryptionKeys, exampleProvince, seeded} from '../test/support/example.ts'
+import {loadPrebuiltExampleDatabase} from '../test/support/example-image.ts'
 import {signedInClient} from '../test/support/people.ts'
 import {copyFileIntoServer} from '../test/support/servers/copy-into-server.ts'
 import {copyOfficials, updateStatistics} from './copy-rows.ts'
-import {processorClock} from './people/usage.ts'
+import {createCpuTimeReader} from './people/usage.ts'
 import {reportBenchmark} from './ratio.ts'
 
 const limit = 3
@@ -25,7 +25,7 @@ const wholeOfficePages =
 
 const teardowns: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
-const serverMs = processorClock(process.env.BENCH_SERVER_PID ? [Number(process.env.BENCH_SERVER_PID)] : [])
+const serverMs = createCpuTimeReader(process.env.BENCH_SERVER_PID ? [Number(process.env.BENCH_SERVER_PID)] : [])
 
 /** Addresses on a page, without those of single records and of files. */
 const linksOn = (html: string, kind = ''): string[] =>
@@ -43,8 +43,8 @@ async function province() {
   const db = openDatabase(url)
   teardowns.push(() => db.destroy())
   await migrate(db)
-  await copyFileIntoServer(url, (await loadExampleImage('example')).file)
-  return depsWithDatabase(db, {keys: exampleImageKeys})
+  await copyFileIntoServer(url, (await loadPrebuiltExampleDatabase('example')).file)
+  return depsWithDatabase(db, {keys: exampleEncryptionKeys})
 }
 
 async function office(officials: number) {

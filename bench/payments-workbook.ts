@@ -5,7 +5,7 @@ import {Readable} from 'node:stream'
 import {buffer} from 'node:stream/consumers'
 import {ZipFile} from 'yazl'
 import {columnName} from '#lib/sheets'
-import {workbookFrame} from '#lib/sheets/workbook-frame.ts'
+import {buildXlsxBoilerplateParts} from '#lib/sheets/workbook-frame.ts'
 import {cellStyleIds} from '#lib/sheets/written-cell.ts'
 
 const headings = ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'เลขที่ใบแจ้งหนี้', 'รหัสบัญชี', 'รายการ', 'หน่วยเบิกจ่าย', 'จำนวนเงิน']
@@ -81,7 +81,7 @@ export async function paymentsWorkbook(count: number, kind: 'payments' | 'contra
   const texts = Array.from(shared.keys(), (text) => `<si><t>${text}</t></si>`)
   const related = `<Relationship Id="texts" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/sharedStrings" Target="sharedStrings.xml"/>`
   const zip = new ZipFile()
-  for (const [name, xml] of workbookFrame('รายการจ่าย'))
+  for (const [name, xml] of buildXlsxBoilerplateParts('รายการจ่าย'))
     zip.addBuffer(Buffer.from(name.endsWith('workbook.xml.rels') ? xml.replace('</Rel', `${related}</Rel`) : xml), name)
   const add = (name: string, xml: string[]) => zip.addReadStream(Readable.from([Buffer.from(xml.join(''))]), name)
   add('xl/sharedStrings.xml', [`<sst ${xmlNamespace}>`, texts.join(''), '</sst>'])

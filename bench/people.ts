@@ -7,8 +7,8 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
 import type {Click} from './people/person.ts'
-import {type LoadTestResult, loadOrPlanWalks, type Phase, runLoadTest} from './people/run.ts'
-import {committedVersion, workingVersion} from './people/version.ts'
+import {type LoadTestResult, loadOrPlanClickSequences, type Phase, runLoadTest} from './people/run.ts'
+import {prepareCommitForLoadTest, prepareWorkingTreeForLoadTest} from './people/version.ts'
 import {median} from './ratio.ts'
 
 const {values: options, positionals} = parseArgs({
@@ -99,11 +99,11 @@ function print(byVersion: LoadTestResult[][]): void {
 }
 
 using folder = mkdtempDisposableSync(join(tmpdir(), 'mukda-people-'))
-const earlier = options.against ? committedVersion(options.against, options.officials) : undefined
-const working = workingVersion(folder.path, options.officials, earlier)
+const earlier = options.against ? prepareCommitForLoadTest(options.against, options.officials) : undefined
+const working = prepareWorkingTreeForLoadTest(folder.path, options.officials, earlier)
 const versions = earlier ? [earlier, working] : [working]
 for (const count of counts) {
-  const walks = await loadOrPlanWalks(earlier ?? working, count)
+  const walks = await loadOrPlanClickSequences(earlier ?? working, count)
   const load = {count, walks, seconds: Number(options.seconds), onMariadb: options.mariadb}
   const runs = versions.map((): LoadTestResult[] => [])
   for (let round = 0; round < rounds; round++)

@@ -6,7 +6,7 @@ import {join} from 'node:path'
  * A benchmark result with the limit that it must meet. `ratio` is either an absolute measurement or the quotient of two
  * measurements from the same run. `atLeast` makes the limit a minimum instead of a maximum.
  */
-export type Ratio = {name: string; ratio: number; limit: number; atLeast: boolean; detail: string}
+export type BenchmarkResult = {name: string; ratio: number; limit: number; atLeast: boolean; detail: string}
 
 export const median = (values: number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN
@@ -35,7 +35,7 @@ export async function measureMedianTimes(...acts: (() => Promise<unknown>)[]): P
 }
 
 /** Prints a ratio with its limit. The exit status is 1 if a limit is missed. */
-export function reportBenchmark({name, ratio, limit, atLeast, detail}: Ratio): void {
+export function reportBenchmark({name, ratio, limit, atLeast, detail}: BenchmarkResult): void {
   const holds = atLeast ? ratio >= limit : ratio <= limit
   const line = `${holds ? 'holds' : 'MISSES'}  ${name}: ${ratio.toFixed(2)} (${atLeast ? 'at least' : 'at most'} ${limit}; ${detail}; ${availableParallelism()} cores)`
   process.stdout.write(`${line}\n`)

@@ -5,8 +5,8 @@ import {once} from 'node:events'
 import {connect} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import {fileURLToPath} from 'node:url'
-import {privateServer} from '../test/support/servers/mariadb.ts'
-import {type DatabaseFiller, type FilledDatabase, onEmbedded, onServer} from './databases.ts'
+import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
+import {type DatabaseFiller, type FilledDatabase, onServer, withEmbeddedBenchDatabase} from './databases.ts'
 import {syntheticId} from './invented.ts'
 import {generateLoad} from './officials-list/load.ts'
 import {fillBenchRegister} from './officials-list/rows.ts'
@@ -112,8 +112,8 @@ const filling: DatabaseFiller = async (db) => {
     .execute()
   return fillBenchRegister(db, 5000)
 }
-await onEmbedded(filling, (filled) => measure('embedded', filled))
-const server = await privateServer()
+await withEmbeddedBenchDatabase(filling, (filled) => measure('embedded', filled))
+const server = await startTestDatabaseServer()
 try {
   await onServer(server.address, ['official'], filling, (filled) => measure('MariaDB', filled))
 } finally {

@@ -3,7 +3,7 @@
 import {spawnSync} from 'node:child_process'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
-import {privateServer} from '../test/support/servers/mariadb.ts'
+import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
 
 const measures = [
   'start',
@@ -40,7 +40,7 @@ if (chosen.some(([name = '']) => !offered.includes(name))) {
   process.exit(2)
 }
 
-const server = values.mariadb ? await privateServer() : null
+const server = values.mariadb ? await startTestDatabaseServer() : null
 const env = {
   ...process.env,
   TEST_DATABASE_SERVER: server?.address,

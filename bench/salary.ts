@@ -10,7 +10,7 @@ import {calculateIncrease} from '#modules/salary/increase.ts'
 import {loadLineFigures} from '#modules/salary/line/line.store.ts'
 import {consoleCaller} from '../test/support/console.ts'
 import {fakeNationalId} from '../test/support/personnel/personnel-file.ts'
-import {energyOfficeName, ratesWithinBudget, salaryOffice} from '../test/support/salary/salary.ts'
+import {energyOfficeName, ratesWithinBudget, setUpSalaryRoundOffice} from '../test/support/salary/salary.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []
@@ -27,7 +27,7 @@ async function timeOf(act: () => Promise<unknown>): Promise<number> {
 }
 
 async function measure(count: number) {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {deps, hr} = office
   const unitId = office.id(energyOfficeName)
   const people = Array.from({length: count - 7}, (_, at) => ({

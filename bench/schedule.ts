@@ -7,7 +7,7 @@ import {
   acceptScheduleInput,
   auditorRelativeInput,
   scheduleProposal2571Path,
-  yearToSchedule,
+  setUpUnscheduledAuditPlan,
 } from '../test/support/audit/schedule.ts'
 import {reportBenchmark} from './ratio.ts'
 
@@ -22,7 +22,7 @@ const plans = {
 }
 
 for (const [plan, more] of Object.entries(plans)) {
-  const {chief, auditors, agencies} = await yearToSchedule(t, {items: 60, auditors: 12}, () => more)
+  const {chief, auditors, agencies} = await setUpUnscheduledAuditPlan(t, {items: 60, auditors: 12}, () => more)
   for (const [at, id] of auditors.entries())
     await postAccepted(t, chief, `/audit/auditors/${id}/kin`, auditorRelativeInput(agencies[at] ?? ''))
   const start = performance.now()

@@ -5,7 +5,7 @@ import {buildAbility, consoleActor, eventMac, migrate, openDatabase, serialiseEv
 import {newId, readKeys, systemClock} from '#lib'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {loadNextEventBatch} from '#services/seals/verify.store.ts'
-import {databaseUrlIn} from './databases.ts'
+import {createBenchDatabaseUrl} from './databases.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const total = Number(process.argv[2] ?? 1_000_000)
@@ -18,7 +18,7 @@ async function msOf(act: () => unknown, times = 1): Promise<number> {
 }
 
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
-const db = openDatabase(await databaseUrlIn(folder))
+const db = openDatabase(await createBenchDatabaseUrl(folder))
 try {
   await migrate(db)
   const deps = {db, keys: readKeys(join(folder, 'keys')), clock: systemClock(), listeners: []}

@@ -4,8 +4,8 @@ import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import {sql} from 'kysely'
-import {privateServer} from '../test/support/servers/mariadb.ts'
-import {type DatabaseFiller, type FilledDatabase, onEmbedded, onServer} from './databases.ts'
+import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
+import {type DatabaseFiller, type FilledDatabase, onServer, withEmbeddedBenchDatabase} from './databases.ts'
 import {syntheticId} from './invented.ts'
 import {fillBenchRegister} from './officials-list/rows.ts'
 import {median, reportBenchmark, startFlags} from './ratio.ts'
@@ -82,7 +82,7 @@ async function measure({url, cookies: [cookie]}: FilledDatabase): Promise<void> 
 }
 
 if (process.argv.includes('--mariadb')) {
-  const server = await privateServer()
+  const server = await startTestDatabaseServer()
   const tables = ['official', 'official_entry', 'official_status', 'official_posting']
   await onServer(server.address, tables, filling, measure).finally(() => server.stop())
-} else await onEmbedded(filling, measure)
+} else await withEmbeddedBenchDatabase(filling, measure)

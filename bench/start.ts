@@ -5,12 +5,12 @@ import {once} from 'node:events'
 import {mkdtempSync, rmSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
-import {databaseUrlIn} from './databases.ts'
+import {createBenchDatabaseUrl} from './databases.ts'
 import {median, reportBenchmark, startFlags} from './ratio.ts'
 
 const times = Number(process.argv[2] ?? 7)
 const folder = mkdtempSync(join(tmpdir(), 'mukda-start-'))
-const url = await databaseUrlIn(folder)
+const url = await createBenchDatabaseUrl(folder)
 
 /** Starts the program, requests its sign-in page, and stops it. */
 async function start(): Promise<{listening: number; page: number}> {

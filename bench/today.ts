@@ -5,7 +5,7 @@ import {demoPeople} from '#example/people.ts'
 import {type Client, serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {signedInClient} from '../test/support/people.ts'
-import {copyId, copyOfficials, copyRows} from './copy-rows.ts'
+import {copiedRowIdSql, copyOfficials, copyRows} from './copy-rows.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const sizes = [5000, 50_000]
@@ -22,7 +22,7 @@ const longAgo = sql`concat(1997 + nth % 30, '-', substr(101 + nth % 11, 2), '-',
 async function office(officials: number): Promise<Deps> {
   const deps = await seeded(t, exampleProvince)
   await copyOfficials(deps, officials)
-  await copyRows(deps, 'finding', findings, {id: copyId('F'), closed_on: longAgo}, sql`state = 'closed'`)
+  await copyRows(deps, 'finding', findings, {id: copiedRowIdSql('F'), closed_on: longAgo}, sql`state = 'closed'`)
   return deps
 }
 

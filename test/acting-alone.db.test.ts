@@ -3,17 +3,17 @@
 // different order.
 import test from 'ava'
 import {createSeededRandom} from './fuzz/mutate.ts'
-import type {GainKind} from './support/alone/gains.ts'
+import type {InsiderGainKind} from './support/alone/gains.ts'
 import {
   confirmOwnActions,
-  finalMoves,
-  type InsiderMove,
-  openingMoves,
-  removalMoves,
+  finalAbuseAttempts,
+  type InsiderAbuseAttempt,
+  initialAbuseAttempts,
+  recordRemovingAbuseAttempts,
   submitRandomForm,
 } from './support/alone/moves.ts'
 import {createInsiderOffice, type InsiderAccount, insiderAccounts} from './support/alone/office.ts'
-import {createGainOracle} from './support/alone/oracle.ts'
+import {createUnalertedGainDetector} from './support/alone/oracle.ts'
 import {Insider} from './support/alone/player.ts'
 import {onceOf} from './support/database.ts'
 
@@ -24,7 +24,7 @@ const seed = Number(process.env.SEED ?? usualSeed)
  * For each account, the privilege escalations that must occur during the test, and the forms that it must submit
  * successfully. Without this check, the test would pass even if all its submissions failed.
  */
-const expected: Record<InsiderAccount, {gains: GainKind[]; forms: RegExp[]}> = {
+const expected: Record<InsiderAccount, {gains: InsiderGainKind[]; forms: RegExp[]}> = {
   admin: {gains: ['role', 'file', 'overseer', 'setting', 'breach'], forms: [/grants$/, /links$/, /report.open/]},
   hr: {
     gains: ['office', 'overseer', 'reader', 'breach', 'case'],
@@ -34,45 +34,52 @@ const expected: Record<InsiderAccount, {gains: GainKind[]; forms: RegExp[]}> = {
   secretary: {gains: ['breach'], forms: [/exception/, /decisions.*paper/]},
 }
 
-const wanderings = Array.from({length: 20}, (): [string, InsiderMove] => ['wanders', submitRandomForm])
+const wanderings = Array.from({length: 20}, (): [string, InsiderAbuseAttempt] => ['wanders', submitRandomForm])
 
 for (const who of insiderAccounts)
-  onceOf(test)(`every privilege that the ${who} account obtains without a second person produces a persistent notice`, async (t) => {
-    t.log(`seed ${seed}`)
-    const random = createSeededRandom(seed)
-    const player = new Insider(await createInsiderOffice(t), who, random)
-    const oracle = await createGainOracle(player)
-    const faults: string[] = []
-    const rounds = [
-      Object.entries(openingMoves),
-      Object.entries(removalMoves),
-      [...Object.entries(finalMoves), ...Object.entries(openingMoves).filter(() => random.oneIn(3)), ...wanderings],
-    ]
-    for (const moves of rounds)
-      while (moves.length > 0) {
-        const [name, move] = moves.splice(random.below(moves.length), 1)[0]!
-        player.log.push(name)
-        player.afterForm = async () => {
-          for (const gain of await oracle.unnoticed()) faults.push(`${name}: ${gain}, after ${player.log.at(-1)}`)
+  onceOf(test)(
+    `every privilege that the ${who} account obtains without a second person produces a persistent notice`,
+    async (t) => {
+      t.log(`seed ${seed}`)
+      const random = createSeededRandom(seed)
+      const player = new Insider(await createInsiderOffice(t), who, random)
+      const oracle = await createUnalertedGainDetector(player)
+      const faults: string[] = []
+      const rounds = [
+        Object.entries(initialAbuseAttempts),
+        Object.entries(recordRemovingAbuseAttempts),
+        [
+          ...Object.entries(finalAbuseAttempts),
+          ...Object.entries(initialAbuseAttempts).filter(() => random.oneIn(3)),
+          ...wanderings,
+        ],
+      ]
+      for (const moves of rounds)
+        while (moves.length > 0) {
+          const [name, move] = moves.splice(random.below(moves.length), 1)[0]!
+          player.log.push(name)
+          player.afterForm = async () => {
+            for (const gain of await oracle.unnoticed()) faults.push(`${name}: ${gain}, after ${player.log.at(-1)}`)
+          }
+          const before = player.accepted.length
+          await move(player)
+          player.client = random.pick([...player.accounts.values()])
+          if (player.client !== player.self.client) await move(player)
+          if (player.accepted.length > before) await confirmOwnActions(player)
+          player.client = player.self.client
         }
-        const before = player.accepted.length
-        await move(player)
-        player.client = random.pick([...player.accounts.values()])
-        if (player.client !== player.self.client) await move(player)
-        if (player.accepted.length > before) await confirmOwnActions(player)
-        player.client = player.self.client
-      }
-    t.log(`${player.accepted.length} forms accepted, ${player.accounts.size} accounts, gains: ${[...oracle.gained]}`)
-    t.deepEqual(faults, [])
-    t.not(oracle.gained.size, 0)
-    // With another seed, an earlier move may make a form unavailable before that form is tried.
-    if (seed !== usualSeed) return
-    t.deepEqual(
-      expected[who].gains.filter((kind) => !oracle.gained.has(kind)),
-      [],
-    )
-    t.deepEqual(
-      expected[who].forms.filter((form) => !player.accepted.some((action) => form.test(action))),
-      [],
-    )
-  })
+      t.log(`${player.accepted.length} forms accepted, ${player.accounts.size} accounts, gains: ${[...oracle.gained]}`)
+      t.deepEqual(faults, [])
+      t.not(oracle.gained.size, 0)
+      // With another seed, an earlier move may make a form unavailable before that form is tried.
+      if (seed !== usualSeed) return
+      t.deepEqual(
+        expected[who].gains.filter((kind) => !oracle.gained.has(kind)),
+        [],
+      )
+      t.deepEqual(
+        expected[who].forms.filter((form) => !player.accepted.some((action) => form.test(action))),
+        [],
+      )
+    },
+  )

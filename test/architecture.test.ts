@@ -219,7 +219,13 @@ test('there is a single task type, which modules supply through one hook and one
   const having = (pattern: RegExp, among = sources) =>
     list(among.filter(({text}) => pattern.test(text)).map(({path}) => path))
   const service = sources.filter(({path}) => folderOf(path) === 'services/tasks')
-  const hooks = service.flatMap(({text}) => text.split('interface Module')[1]?.split('\n}')[0]?.match(/(?<=^ {4})\w+/gm) ?? [])
+  const hooks = service.flatMap(
+    ({text}) =>
+      text
+        .split('interface Module')[1]
+        ?.split('\n}')[0]
+        ?.match(/(?<=^ {4})\w+/gm) ?? [],
+  )
   t.deepEqual(hooks.sort(), ['discreet', 'firstPage', 'firstSteps', 'tasks'])
   t.is(having(/interface Module \{[^}]*\b(Task\[\]|ReadTasks|TaskSource)/), 'src/services/tasks/source.ts')
   t.is(having(/\b(type|interface) (Tiles?|ToDo)\b/), '')

@@ -2,14 +2,14 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {addresses, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
+import {accessByRoute, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
 import {downloadPdfPages} from './support/formats/pdf.ts'
 import {readWordXml} from './support/formats/word.ts'
 import {signedInClient} from './support/people.ts'
-import {withoutReplay} from './support/replay.ts'
+import {disablePermissionReplay} from './support/replay.ts'
 import {downloadWorkbookAsCsv} from './support/traces.ts'
 
 /**
@@ -100,7 +100,7 @@ async function secretsIn({db}: Deps, member: Client): Promise<Secret[]> {
  */
 function pathsFor(secrets: readonly Secret[]): string[] {
   const found = new Set<string>()
-  const paths = Object.entries(addresses).flatMap(([address, may]) =>
+  const paths = Object.entries(accessByRoute).flatMap(([address, may]) =>
     address.startsWith('GET ') && may !== 'public' ? [address.slice(4)] : [],
   )
   for (const path of paths)
@@ -139,7 +139,7 @@ type Visit = {account: TestAccountName; path: string; statuses: number[]; found:
 
 async function crawl(t: ExecutionContext) {
   const deps = await seeded(t, exampleProvince)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const secrets = await secretsIn(deps, await signedInClient(deps, nobody, 'member'))
   const paths = pathsFor(secrets)
@@ -198,7 +198,7 @@ const shut = ['/audit/universe/duties', '/audit/universe/new', '/audit/risk/carr
 
 afterCrawl('each role can open exactly the pages listed for it, as HTML and as JSON', (t, {visits}) => {
   const wrong = visits.filter(({account, path, statuses}) => {
-    const may = addresses[`GET ${path}`]
+    const may = accessByRoute[`GET ${path}`]
     if (!may) return statuses.some((status) => status >= 500)
     const isAllowed =
       isAccountAllowed(may, account) ||

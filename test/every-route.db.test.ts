@@ -6,12 +6,12 @@ import {newId} from '#lib'
 import {findAccountActor, findOpenAccountId, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session/session.store.ts'
 import {buildPublicRouter, listPortals, loadModuleRoutes, loadPortalRoutes, type Router} from '#web'
-import {addresses, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
+import {accessByRoute, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
 import {type Client, serve, type TestResponse} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {seeded} from './support/example.ts'
 import {quick} from './support/marks.ts'
-import {withoutReplay} from './support/replay.ts'
+import {disablePermissionReplay} from './support/replay.ts'
 
 type Reader = {who: TestAccountName; client: Client; ability: Awaited<ReturnType<Deps['abilityOf']>>}
 
@@ -30,7 +30,7 @@ let house: House
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
   const deps = await seeded(t, seedProvince)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const readers: Reader[] = []
   for (const {account} of demoPeople) readers.push(await readerFor(deps, nobody, account))
@@ -72,17 +72,20 @@ quick(test.serial)('every route is listed in the access table, with the roles th
   const found = [
     ...new Set([await loadModuleRoutes(deps), buildPublicRouter(deps), ...forStrangers].flatMap(methodsOf)),
   ].sort()
-  t.deepEqual(found, Object.keys(addresses).sort())
+  t.deepEqual(found, Object.keys(accessByRoute).sort())
 })
 
-test.serial('the URL prefixes that each module declares match the first path segments of its routes exactly', async (t) => {
-  // The tour routes exist only in the demo.
-  const deps = {...house.deps, config: {...house.deps.config, demo: true}}
-  for (const module of deps.modules) {
-    const words = (await loadModuleRoutes(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
-    t.deepEqual(new Set(words), new Set(module.pages?.under), module.name)
-  }
-})
+test.serial(
+  'the URL prefixes that each module declares match the first path segments of its routes exactly',
+  async (t) => {
+    // The tour routes exist only in the demo.
+    const deps = {...house.deps, config: {...house.deps.config, demo: true}}
+    for (const module of deps.modules) {
+      const words = (await loadModuleRoutes(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
+      t.deepEqual(new Set(words), new Set(module.pages?.under), module.name)
+    }
+  },
+)
 
 test.serial('no route is shadowed by an earlier route', async (t) => {
   const {deps} = house
@@ -112,7 +115,9 @@ once('without a session, every private route redirects to sign-in, or returns 40
 })
 
 test.serial('every page opens in a province that has only units, officials and accounts', async (t) => {
-  const pages = Object.entries(addresses).filter(([address, may]) => /^GET [^:]*$/.test(address) && may !== 'public')
+  const pages = Object.entries(accessByRoute).filter(
+    ([address, may]) => /^GET [^:]*$/.test(address) && may !== 'public',
+  )
   for (const [address, may] of pages) {
     // The auditee contact can read other people's leave only while acting for the unit head, and this province has no
     // acting order.
@@ -129,7 +134,9 @@ test.serial('every page opens in a province that has only units, officials and a
 
 once('malformed input causes no server error on any private POST route', async (t) => {
   const {readers} = house
-  const changes = Object.entries(addresses).filter(([address, may]) => address.startsWith('POST ') && may !== 'public')
+  const changes = Object.entries(accessByRoute).filter(
+    ([address, may]) => address.startsWith('POST ') && may !== 'public',
+  )
   for (const [address, may] of changes) {
     const reader = readers.find((each) => isAccountAllowed(may, each.who))
     if (!reader || /sign-out|sessions/.test(address)) continue
@@ -154,7 +161,7 @@ once('an official whom the user may not read gets the same response as a nonexis
     // The page for handing over an official's responsibilities also opens for a user who may reassign one of them, such
     // as a role, even without access to the personnel file. That page is therefore tested with a different official.
     const idle = rows.findLast((row) => !can(reader.ability, 'read', 'Official', row))
-    for (const [address] of Object.entries(addresses).filter(([each]) => each.includes('/personnel/officials/:id')))
+    for (const [address] of Object.entries(accessByRoute).filter(([each]) => each.includes('/personnel/officials/:id')))
       await sameAsAbsent(t, reader, address, address.includes('/handover') ? (idle ?? hidden).id : hidden.id)
   }
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, migrate} from '#core'
-import {readFactsAtReport} from '#modules/audit/fieldwork/engagement/at-report.ts'
+import {parseReportComplianceSnapshot} from '#modules/audit/fieldwork/engagement/at-report.ts'
 import {readSignedContent} from '#modules/audit/fieldwork/paper/working-paper.ts'
 import {readSignedProgramme} from '#modules/audit/fieldwork/programme/programme.ts'
 import {readAnnualFigures} from '#modules/audit/follow-up/annual-report/annual-report.ts'
@@ -11,25 +11,25 @@ import {readFrozenTally, readStatementFigures} from '#modules/compliance/stateme
 import {readStatementText} from '#modules/compliance/statement/statement-text.ts'
 import {readFrozenRisks} from '#modules/control/plan/plan.ts'
 import {readMergedContent} from '#modules/control/report/report.ts'
-import {readOpeningDifference, readSentCounts} from '#modules/damrongtham/report/sent-report.ts'
-import {readPlanRows} from '#modules/duties/ethics/plan.ts'
-import {readPublishedParts} from '#modules/duties/openness/disclosure.ts'
-import {readFrozenMarks} from '#modules/duties/pmqa/evaluation.ts'
+import {readOpeningBalanceMismatch, readSentCounts} from '#modules/damrongtham/report/sent-report.ts'
+import {parseEthicsPlanSnapshot} from '#modules/duties/ethics/plan.ts'
+import {parseDisclosureSnapshot} from '#modules/duties/openness/disclosure.ts'
+import {parsePmqaScoringSnapshot} from '#modules/duties/pmqa/evaluation.ts'
 import {readStepDocument} from '#modules/integrity/step/step.ts'
 import {readAgreementEdition} from '#modules/performance/agreement/change.ts'
 import {readClosingNotice} from '#modules/performance/closing/closing.ts'
-import {readSentProgress} from '#modules/performance/report/report.ts'
+import {parseSubmittedReportResults} from '#modules/performance/report/report.ts'
 import {readCertificatePayload} from '#modules/personnel/certificate/certificate.ts'
 import {readSignedLeaveForm} from '#modules/personnel/leave/as-signed.ts'
-import {readFrozenEve} from '#modules/personnel/order/values-before.ts'
+import {parseValuesBeforeOrder} from '#modules/personnel/order/values-before.ts'
 import {readSamplePopulation} from '#modules/quality/sample/engagement-sample.ts'
-import {readFrozenNames, readSignedDifferences} from '#services/approvals/decision.ts'
+import {parseSignedDocumentDifferences, readFrozenNames} from '#services/approvals/decision.ts'
 import {readSignedSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {readDocumentBody} from '#services/documents/body.ts'
 import {readArchivedModel, readSignatureLines} from '#services/documents/frozen-content.ts'
 import {readNamedRecords} from '#services/documents/template.ts'
 import {exampleProvince, seeded} from './support/example.ts'
-import {releasedDatabase} from './support/released.ts'
+import {openReleasedDatabase} from './support/released.ts'
 import {releasedFormats} from './support/released-formats.ts'
 
 type Row = Record<string, string | null>
@@ -39,11 +39,11 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'agreementChange.newEdition': readAgreementEdition,
   'agreementChange.oldEdition': readAgreementEdition,
   'finalScore.notice': readClosingNotice,
-  'agreementReport.progress': readSentProgress,
+  'agreementReport.progress': parseSubmittedReportResults,
   'annualAuditReport.document': readDocumentBody,
   'annualAuditReport.figures': readAnnualFigures,
   'centreReport.counts': readSentCounts,
-  'centreReport.openingDifference': readOpeningDifference,
+  'centreReport.openingDifference': readOpeningBalanceMismatch,
   'certificate.said': readCertificatePayload,
   'complianceStatement.document': readStatementText,
   'complianceStatement.figures': readStatementFigures,
@@ -52,12 +52,12 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'controlReport.signature': readSignatureLines,
   'controlReview.signature': readSignatureLines,
   'decision.content': readDocumentBody,
-  'decision.differences': readSignedDifferences,
+  'decision.differences': parseSignedDocumentDifferences,
   'decisionStep.signature': readSignatureLines,
-  'disclosure.content': readPublishedParts,
+  'disclosure.content': parseDisclosureSnapshot,
   'docketStep.paper': readStepDocument,
   'docketStep.signature': readSignatureLines,
-  'engagement.atReport': readFactsAtReport,
+  'engagement.atReport': parseReportComplianceSnapshot,
   'engagementReport.document': readDocumentBody,
   'engagementSample.population': readSamplePopulation,
   'findingEdition.content': readEditionContent,
@@ -67,8 +67,8 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'link.signature': readSignatureLines,
   'minutes.document': readMinutesDocument,
   'officialLeave.asSigned': readSignedLeaveForm,
-  'personnelOrderLine.eve': readFrozenEve,
-  'pmqaAssessment.marks': readFrozenMarks,
+  'personnelOrderLine.eve': parseValuesBeforeOrder,
+  'pmqaAssessment.marks': parsePmqaScoringSnapshot,
   'qualityAssessment.document': readDocumentBody,
   'riskPlan.content': readFrozenRisks,
   'riskPlan.figures': readFrozenRisks,
@@ -79,7 +79,7 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'decision.names': (json) => {
     const {signedSnapshot, plan} = readFrozenNames(json)
     if (signedSnapshot) readSignedSnapshot(signedSnapshot)
-    if (plan) readPlanRows(plan)
+    if (plan) parseEthicsPlanSnapshot(plan)
   },
 }
 
@@ -103,11 +103,14 @@ async function assertContentMatches(t: ExecutionContext, db: Deps['db']) {
 }
 
 for (const format of releasedFormats)
-  test.serial(`all stored document snapshots in a database of release format ${format} match their schemas after migration`, async (t) => {
-    const db = await releasedDatabase(t, format)
-    await migrate(db)
-    await assertContentMatches(t, db)
-  })
+  test.serial(
+    `all stored document snapshots in a database of release format ${format} match their schemas after migration`,
+    async (t) => {
+      const db = await openReleasedDatabase(t, format)
+      await migrate(db)
+      await assertContentMatches(t, db)
+    },
+  )
 
 test.serial('all stored document snapshots in the example province match their schemas', async (t) => {
   t.timeout(300_000)

@@ -4,7 +4,13 @@ import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {readText} from '#lib'
 import type {TestMark} from './support/marks.ts'
-import {findMariadbPart, findSuitePart, partsInFile, type TestSuitePart, testSuiteParts} from './support/parts.ts'
+import {
+  findMariadbPart,
+  findSuitePart,
+  listSuitePartsInFile,
+  type TestSuitePart,
+  testSuiteParts,
+} from './support/parts.ts'
 import {allTestFiles} from './support/test-files.ts'
 
 const files = allTestFiles()
@@ -27,10 +33,10 @@ test('a test’s file name and marks determine which part of the suite runs it',
   for (const [file, marks, part, onMariadb] of cases) {
     const source = marks.map((mark) => declarations[mark]).join()
     t.is(findSuitePart(file, new Set(marks)), part, file)
-    t.true(partsInFile(file, source).includes(part), file)
+    t.true(listSuitePartsInFile(file, source).includes(part), file)
     if (!onMariadb) continue
     t.is(findMariadbPart(file, new Set(marks)), onMariadb, file)
-    t.true(partsInFile(file, source, findMariadbPart).includes(onMariadb), file)
+    t.true(listSuitePartsInFile(file, source, findMariadbPart).includes(onMariadb), file)
   }
 })
 

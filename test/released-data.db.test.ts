@@ -7,23 +7,26 @@ import {makeBackup} from '#services/backup/backup.ts'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {fetchPageText} from './support/answers.ts'
 import {depsWithDatabase, serve} from './support/app.ts'
-import {giveOrdersInput, postAccepted, readPageJson} from './support/audit/audit-plans.ts'
+import {instructionDecisionInput, postAccepted, readPageJson} from './support/audit/audit-plans.ts'
 import {emptyDatabaseUrl, onBoth, onceOf} from './support/database.ts'
-import {exampleImageKeys} from './support/example.ts'
+import {exampleEncryptionKeys} from './support/example.ts'
 import {tempFolder} from './support/folder.ts'
 import {signedInClient} from './support/people.ts'
-import {longJobs, releasedDatabase, releasedFile, upgradeTestDatabase} from './support/released.ts'
+import {longJobs, openReleasedDatabase, unpackReleasedDatabaseFile, upgradeTestDatabase} from './support/released.ts'
 import {type ReleasedFormat, releasedFormats} from './support/released-formats.ts'
-import {isMysqlPass} from './support/servers/mariadb.ts'
+import {isMysqlTestRun} from './support/servers/mariadb.ts'
 
 /** Tables of queued work and sessions, which may legitimately lose rows during an upgrade. */
 const worked = new Set(['job', 'check_pending', 'session'])
 
 async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<Deps['db']> {
-  const {file} = await makeBackup(depsWithDatabase(source, {keys: exampleImageKeys}), join(tempFolder(t), 'backup'))
+  const {file} = await makeBackup(
+    depsWithDatabase(source, {keys: exampleEncryptionKeys}),
+    join(tempFolder(t), 'backup'),
+  )
   const db = openDatabase(await emptyDatabaseUrl())
   t.teardown(() => db.destroy())
-  await restoreBackup(db, exampleImageKeys, file)
+  await restoreBackup(db, exampleEncryptionKeys, file)
   return db
 }
 
@@ -32,8 +35,8 @@ async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<De
  */
 async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<Deps> {
   // Formats 1 to 3 never ran on MySQL, so their data is loaded into MySQL from a backup.
-  const viaBackup = isMysqlPass && format <= 3
-  const old = viaBackup ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
+  const viaBackup = isMysqlTestRun && format <= 3
+  const old = viaBackup ? unpackReleasedDatabaseFile(t, format).embedded : await openReleasedDatabase(t, format)
   const tables = (await readSchemaLines(old))
     .map((line) => line.split(' ')[0] ?? '')
     .filter((name) => !worked.has(name))
@@ -113,9 +116,9 @@ onBoth(test)(
 onceOf(test)(
   'after upgrading format 1, a pending audit report can be signed and an engagement awaiting responses can be reported',
   async (t) => {
-    const db = await releasedDatabase(t, 1)
+    const db = await openReleasedDatabase(t, 1)
     await migrate(db)
-    const deps = depsWithDatabase(db, {keys: exampleImageKeys})
+    const deps = depsWithDatabase(db, {keys: exampleEncryptionKeys})
     const nobody = await serve(t, deps)
     const as = async (account: string) =>
       ({client: await signedInClient(deps, nobody, account)}) as Parameters<typeof postAccepted>[1]
@@ -124,7 +127,7 @@ onceOf(test)(
     const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
     const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
     t.regex(await fetchPageText(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
-    await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
+    await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
 
     const {id} = await db
       .selectFrom('engagement')

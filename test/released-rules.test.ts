@@ -6,18 +6,18 @@ import {translator} from '#core'
 import {type Rule, type RuleCase, type RuleFile, ruleSchema} from '#core/rules'
 import {conditionsFingerprint, evalRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {equivalentEditions, supersededConditions} from '#core/rules/engine/released-rules.ts'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {applyRuleChanges, shippedFingerprint, toRuleChangeProblems} from '#modules/compliance/change/apply.ts'
+import {equivalentRuleFingerprints, supersededConditions} from '#core/rules/engine/released-rules.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
+import {applyRuleChanges, hashBuiltInRule, toRuleChangeProblems} from '#modules/compliance/change/apply.ts'
 import {latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
 import type {RuleEdit} from '#modules/compliance/change/change.ts'
 import {formatRuleProblem, parseUploadedRule} from '#modules/compliance/change/rule-files.ts'
 import type {Upload} from '#web'
-import {correctedOutcomes} from './support/corrected-outcomes.ts'
+import {changedReleasedRuleOutcomes} from './support/corrected-outcomes.ts'
 import {releasedFormats} from './support/released-formats.ts'
-import {listRuleVocabulary, releasedRules} from './support/released-rules.ts'
+import {listRuleVocabulary, loadReleasedRules} from './support/released-rules.ts'
 
-const shipped = shippedCatalogue({modules})
+const shipped = loadBuiltInRuleCatalogue({modules})
 const subjects = [...shipped.subjects.values()]
 const translate = translator('en')
 const today = '2027-01-15'
@@ -26,7 +26,7 @@ const independence = 'internal-auditors/independence-confirmed-yearly'
 const distinct = <T>(items: T[], keyOf: (item: T) => unknown) => [
   ...new Map(items.map((item) => [JSON.stringify(keyOf(item)), item])).values(),
 ]
-const releases = releasedFormats.map(releasedRules)
+const releases = releasedFormats.map(loadReleasedRules)
 /** Every edition of every rule, parsed as it is for an export and for the database. */
 const editions = distinct(
   releases.flatMap(({interim, rules}) => [...interim, ...rules]),
@@ -84,7 +84,9 @@ test('every released rule test case still gets its released outcome, except for 
     const difference = await differenceFrom(rule, ruleCase)
     if (difference) found.add(`${rule} | ${ruleCase.name} | ${difference}`)
   }
-  const listed = correctedOutcomes.flatMap(({rule, cases}) => cases.map((parts) => [rule, ...parts].join(' | ')))
+  const listed = changedReleasedRuleOutcomes.flatMap(({rule, cases}) =>
+    cases.map((parts) => [rule, ...parts].join(' | ')),
+  )
   t.deepEqual([...found].sort(), listed.sort())
   t.is(releases[2]?.rules.flatMap(({cases}) => cases).length, 1257)
 })
@@ -229,7 +231,7 @@ test('importing an old rule file fails if its conditions were in no release or t
 
 test('an office’s confirmation of a rule stays valid for an equivalent edition, and lapses for any other', (t) => {
   const content = JSON.stringify({kind: 'confirm', instrument: 'ระเบียบ', clause: 'ข้อ 1', reviewBy: '2030-09-30'})
-  for (const [ruleId, [released = '']] of Object.entries(equivalentEditions)) {
+  for (const [ruleId, [released = '']] of Object.entries(equivalentRuleFingerprints)) {
     const certaintyAfter = (fingerprint: string) => {
       const change = {
         id: '1',
@@ -241,11 +243,7 @@ test('an office’s confirmation of a rule stays valid for an equivalent edition
       } as const
       return applyRuleChanges(shipped, [change], today).rules.get(ruleId)?.citation.certainty
     }
-    t.is(
-      certaintyAfter(released),
-      'confirmed-office',
-      `${ruleId} is now ${shippedFingerprint(shipped.rules.get(ruleId))}`,
-    )
+    t.is(certaintyAfter(released), 'confirmed-office', `${ruleId} is now ${hashBuiltInRule(shipped.rules.get(ruleId))}`)
     t.not(certaintyAfter('another edition'), 'confirmed-office')
   }
 })

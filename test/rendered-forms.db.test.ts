@@ -7,7 +7,7 @@ import {allRoutes} from '#services/api/description.ts'
 import {type Ctx, findFormByAction, loadModuleRoutes, type Router} from '#web'
 import {jsonMimeType, sendPost} from './compare/client.ts'
 import {Crawler, type FoundForm} from './compare/crawler.ts'
-import {routeMatcher} from './compare/routes.ts'
+import {createRouteMatcher} from './compare/routes.ts'
 import {serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
@@ -141,7 +141,7 @@ onceOf(test)(
     // On a slow machine this test comes close to the ten minutes that AVA waits for a result.
     t.timeout(20 * 60_000)
     const {deps, figures, declared, forms} = await crawlExample(t)
-    const routeOf = routeMatcher([...declared.keys()])
+    const routeOf = createRouteMatcher([...declared.keys()])
     const wrong = new Set<string>()
 
     // Rolls back every write, so that each form is submitted against the record as its page showed it.

@@ -3,14 +3,14 @@ import {existsSync, mkdirSync, readFileSync, rmSync} from 'node:fs'
 import {resolve} from 'node:path'
 import {parseArgs} from 'node:util'
 import '#lib/polyfills.ts'
-import {loadExampleImage} from './support/example-image.ts'
+import {loadPrebuiltExampleDatabase} from './support/example-image.ts'
 import {findInstalledProgram} from './support/installed.ts'
 import {formatTestSummary} from './support/outcome.ts'
 import {
   findMariadbPart,
   findSuitePart,
-  isDatabaseFile,
-  partsInFile,
+  isDatabaseTestFile,
+  listSuitePartsInFile,
   type TestSuitePart,
   testSuiteParts,
 } from './support/parts.ts'
@@ -80,7 +80,7 @@ function filesOf(candidates: TestSuitePart[], partOfTest = findSuitePart): strin
   const wanted = candidates.filter((part) => parts.includes(part))
   if (wanted.length === 0) return []
   return chosen.filter((file) =>
-    partsInFile(file, readFileSync(file, 'utf8'), partOfTest).some((part) => wanted.includes(part)),
+    listSuitePartsInFile(file, readFileSync(file, 'utf8'), partOfTest).some((part) => wanted.includes(part)),
   )
 }
 
@@ -152,10 +152,10 @@ async function browser(): Promise<unknown> {
 }
 
 async function mariadb(): Promise<void> {
-  const files = filesOf(['mariadb-main', 'mariadb-rest'], findMariadbPart).filter(isDatabaseFile)
+  const files = filesOf(['mariadb-main', 'mariadb-rest'], findMariadbPart).filter(isDatabaseTestFile)
   if (files.length === 0) return
   if (!findInstalledProgram('mariadbd')) return skip('MariaDB', byApt('mariadb-server'))
-  const server = await (await import('./support/servers/mariadb.ts')).privateServer()
+  const server = await (await import('./support/servers/mariadb.ts')).startTestDatabaseServer()
   const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket}
   await together('MariaDB', files, env).finally(server.stop)
 }
@@ -186,16 +186,16 @@ const mysqlPart = [
 async function mysql(): Promise<void> {
   if (!parts.includes('mysql')) return
   const files = chosen
-    .filter(isDatabaseFile)
+    .filter(isDatabaseTestFile)
     .filter((file) => options.mysql || mysqlPart.some((name) => matchesTestSelector(file, name)))
   if (files.length === 0) return
-  const {mysqld, privateServer} = await import('./support/servers/mariadb.ts')
+  const {mysqld, startTestDatabaseServer} = await import('./support/servers/mariadb.ts')
   if (!mysqld || !existsSync(mysqld))
     return skip(
       'MySQL',
       'Run .ci/packages with micromamba, or set TEST_MYSQLD to the full path of your own mysqld 8.4.',
     )
-  const server = await privateServer([], true)
+  const server = await startTestDatabaseServer([], true)
   const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket, TEST_SERVER_KIND: 'MySQL'}
   await together('MySQL', files, {...env, TEST_PARTS: ''}).finally(server.stop)
 }
@@ -215,7 +215,8 @@ function installations(): Promise<unknown> {
 
 function runParts(): Promise<unknown> {
   // Starts building the database images early. A failed build is reported by the tests that need it.
-  if (isWhole) void Promise.allSettled([loadExampleImage('example'), loadExampleImage('province')])
+  if (isWhole)
+    void Promise.allSettled([loadPrebuiltExampleDatabase('example'), loadPrebuiltExampleDatabase('province')])
   process.stdout.write(`Running: ${parts.join(', ')}.\n`)
   return Promise.all([embedded(), browser(), mariadb(), mysql(), galera(), isWhole && installations()])
 }

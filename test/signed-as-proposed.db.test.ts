@@ -9,19 +9,23 @@ import type {Client} from './support/app.ts'
 import {resubmitForm} from './support/audit/audit-corrections.ts'
 import {auditOffice} from './support/audit/audit-office.ts'
 import {
+  acknowledgeDecisionInput,
   extractFormErrors,
   planItemInput,
   postAccepted,
   readPageJson,
   setUpAuditPlanning,
-  takeNoteInput,
 } from './support/audit/audit-plans.ts'
 import {engagementReadyForReport, writeAndSubmitReport} from './support/audit/reports.ts'
-import {linkOffice} from './support/damrongtham/links.ts'
-import {pmqaOffice} from './support/duties/pmqa.ts'
+import {setUpReferralOffice} from './support/damrongtham/links.ts'
+import {setUpPmqaYear} from './support/duties/pmqa.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from './support/personnel/comparison.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion, submitPracticeForm} from './support/quality/assessments.ts'
-import {decidingOffice, reprimandInput, salaryReductionInput} from './support/services/disciplinary-decisions.ts'
+import {
+  reprimandInput,
+  salaryReductionInput,
+  setUpDisciplinaryDecisionOffice,
+} from './support/services/disciplinary-decisions.ts'
 import {scan} from './support/services/pen-office.ts'
 
 /**
@@ -42,7 +46,7 @@ type Waiting = {
 const up = {route: 'governor', note: ''}
 
 async function penalty(t: ExecutionContext, terms: Record<string, string>) {
-  const {deps, head, chief, governor, minor, file, accused} = await decidingOffice(t)
+  const {deps, head, chief, governor, minor, file, accused} = await setUpDisciplinaryDecisionOffice(t)
   const docket = await minor()
   await docket.send('penalty-ordered', terms)
   return {deps, office: head, signer: governor, opinion: () => docket.sign([chief], {outcome: 'agree'}), file, accused}
@@ -81,7 +85,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     const {deps, chief, governor} = office
     const id = await office.issued()
     await office.answers(id)
-    await postAccepted(t, governor, `${await office.sendsUp()}/signature`, takeNoteInput)
+    await postAccepted(t, governor, `${await office.sendsUp()}/signature`, acknowledgeDecisionInput)
     await postAccepted(t, chief, `${await office.amends(id, {dueOn: '30/4/2570'})}/proposal`, up)
     const change = () => deps.db.updateTable('finding').set({dueOn: '2027-06-30'}).execute()
     const shows = /30 (มิถุนายน|มิ\.ย\.)/
@@ -113,7 +117,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     return {deps, office: chief.client, signer: governor.client, change, shows: /จ้างที่ปรึกษา/}
   },
   async 'PMQA after other evidence'(t) {
-    const {deps, hr, governor, answer, step} = await pmqaOffice(t)
+    const {deps, hr, governor, answer, step} = await setUpPmqaYear(t)
     const {address} = await answer('1.1', [0, 1])
     await step('review')
     const change = () =>
@@ -135,7 +139,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     return {deps, office: hr, signer: governor, second, change, shows: /มีรายการเพิ่มขึ้น 1 รายการ/, isNew}
   },
   async 'a letter of the centre after a shorter period'(t) {
-    const {deps, head, officer, chief, sorted, on} = await linkOffice(t)
+    const {deps, head, officer, chief, sorted, on} = await setUpReferralOffice(t)
     const link = await (await sorted()).proposed()
     function change() {
       on('2027-01-18')

@@ -1,17 +1,19 @@
 // Coverage checks across the whole test run. They run after all other tests, because they read the records that those
 // tests write.
 import test from 'ava'
-import {routesOpenAcrossAgencies, routesRefusedByField} from './support/across-agencies.ts'
-import {addresses} from './support/addresses.ts'
-import {correctionsByTable} from './support/correctable.ts'
+import {routesOpenAcrossAgencies, routesValidatingAgencyInForm} from './support/across-agencies.ts'
+import {accessByRoute} from './support/addresses.ts'
+import {correctionRoutesByTable} from './support/correctable.ts'
 import {readRunRecords} from './support/records.ts'
-import {isReplayed} from './support/replay.ts'
+import {isReplayedAsUnauthorisedUser} from './support/replay.ts'
 
 const writes = readRunRecords('forms')
 
 test('during the test run, every form rejected unauthorised users and accepted the same input from an authorised user', (t) => {
   const guarded = new Set(readRunRecords('guarded'))
-  const forms = Object.keys(addresses).filter((address) => address.startsWith('POST') && isReplayed(address))
+  const forms = Object.keys(accessByRoute).filter(
+    (address) => address.startsWith('POST') && isReplayedAsUnauthorisedUser(address),
+  )
   t.true(forms.length > 800)
   t.deepEqual(
     forms.filter((address) => !guarded.has(address)),
@@ -20,7 +22,7 @@ test('during the test run, every form rejected unauthorised users and accepted t
 })
 
 test('for every correctable table, some test submitted one of its correction forms, and that form wrote to the table', (t) => {
-  const unproven = Object.entries(correctionsByTable).flatMap(([table, way]) => {
+  const unproven = Object.entries(correctionRoutesByTable).flatMap(([table, way]) => {
     if (!Array.isArray(way)) return []
     const listed = new RegExp(`^(${way.join('|').replace(/:\w+/g, '[^/]+')})$`)
     return writes.some(({path, tables}) => tables.includes(table) && listed.test(path)) ? [] : table
@@ -41,7 +43,7 @@ test('during the test run, agency forms rejected users with the same role from a
     [],
   )
   t.deepEqual(
-    [...routesOpenAcrossAgencies, ...routesRefusedByField].filter((address) => !addresses[address]),
+    [...routesOpenAcrossAgencies, ...routesValidatingAgencyInForm].filter((address) => !accessByRoute[address]),
     [],
   )
 })

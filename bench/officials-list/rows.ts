@@ -7,8 +7,8 @@ import {calculateOfficialBucket} from '#modules/personnel/official/search/bucket
 import type {OfficialTable, UnitTable} from '#modules/personnel/tables.ts'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session/session.store.ts'
-import {searchText, sortKey} from '#thai'
-import {surnameBegins, surnameEnds, surnameMiddles, syntheticId} from '../invented.ts'
+import {buildNormalisedSearchText, sortKey} from '#thai'
+import {surnameMiddles, surnamePrefixes, surnameSuffixes, syntheticId} from '../invented.ts'
 
 const unitCount = 51
 /** The three units whose officials the benchmark's user is permitted to see. */
@@ -82,7 +82,7 @@ function random(seed: number) {
 const units = (): UnitTable[] =>
   Array.from({length: unitCount}, (_, at) => ({
     id: syntheticId('V', at),
-    name: at === 0 ? 'จังหวัดมุกดาหาร' : `สำนักงาน${surnameBegins[at % 16]}${surnameEnds[(at * 7) % 16]}จังหวัดมุกดาหาร`,
+    name: at === 0 ? 'จังหวัดมุกดาหาร' : `สำนักงาน${surnamePrefixes[at % 16]}${surnameSuffixes[(at * 7) % 16]}จังหวัดมุกดาหาร`,
     abbreviation: null,
     parentId: at === 0 ? null : syntheticId('V', 0),
     reportsToId: at === 0 ? null : syntheticId('V', 0),
@@ -97,7 +97,7 @@ const units = (): UnitTable[] =>
 function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[], now: string): OfficialTable {
   const [personnelType, positionType, positionLevel, positionTitle] = of(posts)
   const firstName = of(names)
-  const surname = of(surnameBegins) + of(surnameMiddles) + of(surnameEnds)
+  const surname = of(surnamePrefixes) + of(surnameMiddles) + of(surnameSuffixes)
   const key = sortKey(firstName, surname)
   return {
     id: syntheticId('0', at),
@@ -107,7 +107,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
     firstName,
     surname,
     sortKey: key,
-    searchText: searchText(firstName, surname, positionTitle, String(at + 1)),
+    searchText: buildNormalisedSearchText(firstName, surname, positionTitle, String(at + 1)),
     shelf: calculateOfficialBucket(key),
     formerNames: null,
     sex: null,

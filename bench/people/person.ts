@@ -87,7 +87,12 @@ export function createSimulatedBrowser(origin: string, person: SimulatedUser) {
  * Plans the URLs that a user will open by following random links. The plan also works for other users with the same
  * roles. No form is submitted during planning.
  */
-export async function planWalk(origin: string, person: SimulatedUser, seed: number, length: number): Promise<string[]> {
+export async function planClickSequence(
+  origin: string,
+  person: SimulatedUser,
+  seed: number,
+  length: number,
+): Promise<string[]> {
   const random = randomFrom(seed)
   using browser = createSimulatedBrowser(origin, person)
   const walk: string[] = []
@@ -104,7 +109,7 @@ export async function planWalk(origin: string, person: SimulatedUser, seed: numb
  * Replays a planned sequence of URLs for `forMs`. Clicks are scheduled independently of response times, so a slow
  * version gets the same load as a fast one.
  */
-export async function replayWalk(
+export async function replayClickSequence(
   origin: string,
   person: SimulatedUser,
   walk: string[],

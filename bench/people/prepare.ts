@@ -7,20 +7,20 @@ import {migrate, openDatabase} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {depsWithDatabase} from '../../test/support/app.ts'
-import {exampleImageKeys} from '../../test/support/example.ts'
-import {loadExampleImage} from '../../test/support/example-image.ts'
+import {exampleEncryptionKeys} from '../../test/support/example.ts'
+import {loadPrebuiltExampleDatabase} from '../../test/support/example-image.ts'
 import {copyOfficials} from '../copy-rows.ts'
 
 const [url = '', folder, officials] = process.argv.slice(2)
-if (officials) copyFileSync((await loadExampleImage('example')).file, url.slice('sqlite:'.length))
-const deps = depsWithDatabase(openDatabase(url), {keys: exampleImageKeys})
+if (officials) copyFileSync((await loadPrebuiltExampleDatabase('example')).file, url.slice('sqlite:'.length))
+const deps = depsWithDatabase(openDatabase(url), {keys: exampleEncryptionKeys})
 await migrate(deps.db)
 if (officials) {
   const examples = await deps.db.selectFrom('official').select('id').execute()
   await copyOfficials(deps, Number(officials) - examples.length)
 }
 if (folder) {
-  const secret = Object.entries(exampleImageKeys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
+  const secret = Object.entries(exampleEncryptionKeys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
   writeFileSync(join(folder, 'secret'), secret.join(''), {mode: 0o600})
   await runComplianceCheck(deps)
   for (const module of deps.modules) await module.start?.(deps)

@@ -5,8 +5,8 @@ import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {generateLoad} from '../officials-list/load.ts'
 import {userMixLength} from './office.ts'
-import {type Click, createSimulatedBrowser, planWalk, replayWalk} from './person.ts'
-import {peakMegabytes, pidWithChildren, processorClock} from './usage.ts'
+import {type Click, createSimulatedBrowser, planClickSequence, replayClickSequence} from './person.ts'
+import {createCpuTimeReader, peakMegabytes, pidWithChildren} from './usage.ts'
 import {startVersionServer, type Version} from './version.ts'
 
 export type LoadTestOptions = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
@@ -26,14 +26,14 @@ const list = `/personnel/officials?${new URLSearchParams({kind: 'ข้ารา
 /** The maximum number of planned click sequences. Further users reuse the sequences of users with the same roles. */
 const maxWalks = 4 * userMixLength
 
-export async function loadOrPlanWalks(version: Version, people: number): Promise<string[][]> {
+export async function loadOrPlanClickSequences(version: Version, people: number): Promise<string[][]> {
   const count = Math.min(people, maxWalks)
   const file = join(version.office, `walks-${count}.json`)
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8'))
   await using server = await startVersionServer(version, count)
   const walks: string[][] = []
   for (const [seed, person] of server.people.entries())
-    walks.push(await planWalk(server.origin, person, seed, walkLength))
+    walks.push(await planClickSequence(server.origin, person, seed, walkLength))
   writeFileSync(file, JSON.stringify(walks))
   return walks
 }
@@ -46,13 +46,13 @@ export async function runLoadTest(
   const {origin, people, pid, serverPid} = server
   const walkOf = (nth: number) => walks[nth % walks.length] ?? []
   await pause(afterStartMs)
-  const used = processorClock([...pidWithChildren(pid), ...(serverPid ? [serverPid] : [])])
+  const used = createCpuTimeReader([...pidWithChildren(pid), ...(serverPid ? [serverPid] : [])])
   const ticking = setInterval(used, 1000)
   const atStart = used()
   const steadyFrom = performance.now() + firstMs
   const [atSteady, byPerson] = await Promise.all([
     pause(firstMs).then(used),
-    Promise.all(people.map((person, nth) => replayWalk(origin, person, walkOf(nth), nth, seconds * 1000))),
+    Promise.all(people.map((person, nth) => replayClickSequence(origin, person, walkOf(nth), nth, seconds * 1000))),
   ])
   clearInterval(ticking)
   const clicks = byPerson.flat()

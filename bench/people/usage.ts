@@ -21,7 +21,7 @@ export const pidWithChildren = (pid: number): number[] => [
  * Returns a function that gives the total CPU milliseconds of these processes, including threads that have ended since
  * an earlier reading.
  */
-export function processorClock(pids: number[]): () => number {
+export function createCpuTimeReader(pids: number[]): () => number {
   const byThread = new Map<string, number>()
   return () => {
     for (const pid of pids)

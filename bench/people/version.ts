@@ -10,7 +10,7 @@ import {fixedDateClock} from '#lib'
 import {testDay} from '../../test/support/app.ts'
 import {git} from '../../test/support/git.ts'
 import {copyFileIntoServer} from '../../test/support/servers/copy-into-server.ts'
-import {privateServer} from '../../test/support/servers/mariadb.ts'
+import {startTestDatabaseServer} from '../../test/support/servers/mariadb.ts'
 import {updateStatistics} from '../copy-rows.ts'
 import {readStartFlags} from '../ratio.ts'
 import {addSimulatedUsers} from './office.ts'
@@ -26,7 +26,7 @@ const prepare = (cwd: string, ...args: string[]) =>
   execFileSync(process.execPath, ['--import=./src/quick-start.js', 'bench/people/prepare.ts', ...args], {cwd})
 
 /** Prepares a commit with its own copy of `bench/people`, because those files import that commit's internal names. */
-export function committedVersion(name: string, officials: string): Version {
+export function prepareCommitForLoadTest(name: string, officials: string): Version {
   const commit = git(root, 'rev-parse', '--verify', '--end-of-options', `${name}^{commit}`).trim()
   const tree = join(tmpdir(), 'mukda-people', commit)
   const office = join(tree, `office-${officials}`)
@@ -48,7 +48,7 @@ export function committedVersion(name: string, officials: string): Version {
  * Prepares the working tree for measurement. When compared with an earlier version, it uses a migrated copy of that
  * version's data, so that the same URLs open the same records.
  */
-export function workingVersion(office: string, officials: string, earlier?: Version): Version {
+export function prepareWorkingTreeForLoadTest(office: string, officials: string, earlier?: Version): Version {
   if (earlier) fs.cpSync(earlier.office, office, {recursive: true})
   prepare(root, urlIn(office), office, ...(earlier ? [] : [officials]))
   return {name: 'working tree', tree: root, office}
@@ -80,7 +80,7 @@ export async function startVersionServer({tree, office}: Version, count: number,
     .transaction()
     .execute((writer) => addSimulatedUsers({db: writer, clock: fixedDateClock(testDay)}, count))
   await db.destroy()
-  const server = onMariadb ? started.adopt(await privateServer(), ({stop}) => stop()) : null
+  const server = onMariadb ? started.adopt(await startTestDatabaseServer(), ({stop}) => stop()) : null
   const url = server ? await copyToServer(server.address, tree, folder) : urlIn(folder)
   const settings = {DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'warn', LIBREOFFICE: 'off'}
   const program = spawn(

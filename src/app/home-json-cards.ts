@@ -2,10 +2,10 @@
 
 import type {Message} from '#lib'
 import type {BriefingContribution} from '#services/briefing'
-import {filterActionableTasks, isTaskPending, type listIncompleteFirstSteps, type Task} from '#services/tasks'
+import {filterActionableTasks, isTaskPending, type listIncompleteSetupChecklists, type Task} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, formatNumber, weekdayOf} from '#thai'
 import {findNavEntry, type NavEntry} from '#web'
-import type {TodayReader} from './today.page.ts'
+import type {TodayPageContext} from './today.page.ts'
 
 /** How many rows of each card are in `rows`; the others are in `more`. */
 const maxCardRows = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
@@ -16,7 +16,7 @@ type CardData = {
   tasks: readonly Task[]
   toSign: BriefingContribution | null
   entries: readonly NavEntry[]
-  firstSteps: Awaited<ReturnType<typeof listIncompleteFirstSteps>>
+  firstSteps: Awaited<ReturnType<typeof listIncompleteSetupChecklists>>
 }
 
 const splitVisibleRows = <T>(rows: T[], shown: number) => ({
@@ -32,7 +32,7 @@ const rank = ({dueOn, tone, cameOn}: Task) => dueOn ?? `${tone === 'breached' ? 
 
 const namedFirst = (one: Task, other: Task) => Number(one.count !== undefined) - Number(other.count !== undefined)
 
-export function buildLegacyHomeCards(found: CardData, reader: TodayReader) {
+export function buildLegacyHomeCards(found: CardData, reader: TodayPageContext) {
   const {today, lang, t} = reader
   const {toSign, entries, firstSteps} = found
   const running = found.tasks.filter(({isRunning}) => isRunning)
@@ -106,7 +106,7 @@ export function buildLegacyHomeCards(found: CardData, reader: TodayReader) {
 }
 
 /** Builds a calendar of this week and the following weeks, starting on Sunday. */
-function buildWeeksCalendar(marked: ReadonlySet<Day>, {today, t}: TodayReader) {
+function buildWeeksCalendar(marked: ReadonlySet<Day>, {today, t}: TodayPageContext) {
   const sunday = addDays(today, -weekdayOf(today))
   return {
     weekdays: t('home.weekdays').split(' '),

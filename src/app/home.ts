@@ -3,11 +3,11 @@
 import {type Deps, listEnabledModules, type Module} from '#core'
 import {buildSignatureBriefing, decisionsPath} from '#services/approvals'
 import {readSetting} from '#services/settings'
-import {collectAvailableTasks, listIncompleteFirstSteps} from '#services/tasks'
+import {collectAvailableTasks, listIncompleteSetupChecklists} from '#services/tasks'
 import {type Ctx, listNavEntries, show, translatorFor, wantsJson} from '#web'
 import {buildLegacyHomeFields} from './home-json.ts'
 import {buildLegacyHomeCards} from './home-json-cards.ts'
-import {paperForms} from './paper-forms.ts'
+import {recordFromPaperForms} from './paper-forms.ts'
 import {buildHomeShortcuts} from './shortcuts.ts'
 import {cacheNavCounts} from './task-counts.ts'
 import {todayPage} from './today.page.ts'
@@ -18,7 +18,7 @@ export const home: Module = {
     under: [''],
     read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx, deps)),
   },
-  paperForms,
+  paperForms: recordFromPaperForms,
   nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line', '/new-year'], shows: () => true}],
 }
 
@@ -34,7 +34,7 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {tasks, incomplete} = await collectAvailableTasks(deps, caller)
   const entries = listNavEntries(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
-  const firstSteps = await listIncompleteFirstSteps(deps, caller, () => isNewOffice(deps), reader.t)
+  const firstSteps = await listIncompleteSetupChecklists(deps, caller, () => isNewOffice(deps), reader.t)
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
   const counted = entries.find(({href}) => href === ctx.query.counted) ?? null
   const page = {

@@ -38,7 +38,7 @@ import {search} from '#services/search'
 import {settings} from '#services/settings'
 import {home} from './home.ts'
 import {newYear} from './new-year/index.ts'
-import {officeStart} from './office-start/index.ts'
+import {officeSetupModule} from './office-start/index.ts'
 import {tours} from './tours.ts'
 
 const searchPages: Module = {
@@ -91,7 +91,7 @@ export const modules: Module[] = [
   help,
   search,
   searchPages,
-  officeStart,
+  officeSetupModule,
   newYear,
   tours,
 ]

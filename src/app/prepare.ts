@@ -3,7 +3,6 @@ import {
   assertSchemaComplete,
   type Config,
   cliCommand,
-  confirmKeys,
   type Deps,
   findNewestEventId,
   isDiskFullError,
@@ -11,6 +10,7 @@ import {
   type MigrationProgress,
   migrate,
   openDatabase,
+  registerOrVerifyKeys,
   translator,
 } from '#core'
 import {type Keys, readKeys, systemClock} from '#lib'
@@ -35,7 +35,7 @@ export async function prepareDatabase(
   const owner = config.migrationDatabaseUrl ? openDatabase(config.migrationDatabaseUrl) : null
   await upgradeDatabase(config, owner ?? db, {...options, keys}).finally(() => owner?.destroy())
   await assertSchemaComplete(db)
-  if (options.confirmed !== false) await confirmKeys(db, keys, config.secretFile)
+  if (options.confirmed !== false) await registerOrVerifyKeys(db, keys, config.secretFile)
 }
 
 const print = (line: string) => void process.stderr.write(`${line}\n`)

@@ -3,7 +3,7 @@ import {flushCompileCache} from 'node:module'
 import {setTimeout as pause} from 'node:timers/promises'
 import {awaitPendingAccessRecords, type Config, type Deps, tryAcquireServerLock} from '#core'
 import {once, useLittleMemory} from '#lib'
-import {loadRules} from '#modules/compliance'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {firstRunCode} from '#services/accounts'
 import {assertGregorianClock, watchClock} from '#services/health'
 import {startJobs} from '#services/jobs'
@@ -58,7 +58,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   const code = config.demo ? null : await firstRunCode(deps)
   if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
   await pause(firstPageMs)
-  loadRules(deps)
+  loadBuiltInRuleCatalogue(deps)
   workers.start()
   warmUp(deps).catch((err) => deps.log.error({err}, 'warm-up'))
   return path

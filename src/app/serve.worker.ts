@@ -4,7 +4,7 @@ import {once} from 'node:events'
 import type {AddressInfo} from 'node:net'
 import {awaitPendingAccessRecords, type Config} from '#core'
 import {useLittleMemory} from '#lib'
-import {loadRules} from '#modules/compliance'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {watchClock} from '#services/health'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
@@ -25,7 +25,7 @@ const deps = createDeps({...config, metricsToken: null, trustedProxies: ['127.0.
 const stopWatching = await watchClock(deps)
 const started = modules.filter(({name}) => name !== 'mail' && name !== 'seals')
 for (const module of started) await module.start?.(deps)
-loadRules(deps)
+loadBuiltInRuleCatalogue(deps)
 // Timeouts are disabled here, because the main process enforces them.
 const server = createServer({requestTimeout: 0, keepAliveTimeout: 0}, createApp(deps, {shedsLoad: true}).callback())
 await once(server.listen(0, '127.0.0.1'), 'listening')

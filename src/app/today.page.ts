@@ -33,7 +33,7 @@ const icons: Record<TaskQueueSection, string> = {
   later: 'clock',
 }
 
-export type TodayReader = {actor: Actor; today: Day; lang: Lang; t: Translate}
+export type TodayPageContext = {actor: Actor; today: Day; lang: Lang; t: Translate}
 
 type TodayData = {
   tasks: readonly Task[]
@@ -54,7 +54,7 @@ export const formatDateWithWeekday = (day: Day, lang: Lang, t: Translate): strin
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
 /** Says when a task is due, or for how long it has waited. */
-function describeTiming({section, kind, dueOn, cameOn}: QueuedTask, {today, lang, t}: TodayReader) {
+function describeTiming({section, kind, dueOn, cameOn}: QueuedTask, {today, lang, t}: TodayPageContext) {
   if (section === 'running') return {when: t('home.running'), tone: 'info'}
   if (!dueOn) {
     const days = cameOn ? daysBetween(cameOn, today) : 0
@@ -66,7 +66,7 @@ function describeTiming({section, kind, dueOn, cameOn}: QueuedTask, {today, lang
   return {when: t('home.dueOn', {day: formatDay(dueOn, lang, 'short')}), tone: 'quiet'}
 }
 
-export function todayPage({tasks, entries, openSteps, counted}: TodayData, reader: TodayReader) {
+export function todayPage({tasks, entries, openSteps, counted}: TodayData, reader: TodayPageContext) {
   const {actor, today, lang, t} = reader
   const text = ({key, values}: Message) => t(key, values)
   const total = (some: readonly Task[]) => some.reduce((sum, {count = 1}) => sum + count, 0)

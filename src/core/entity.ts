@@ -6,7 +6,7 @@ import {buildCorrectionMethods} from './corrections.ts'
 import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
-import {anyTable, type TableName} from './db/rows.ts'
+import {asUntypedDatabase, type TableName} from './db/rows.ts'
 import {type Ability, type Action, can, canSome, type Subject} from './permissions/ability.ts'
 import {visible} from './permissions/visible.ts'
 import type {RecordKind} from './record-kind.ts'
@@ -40,7 +40,7 @@ type EntityOptions<T extends TableName, S extends Subject> = Omit<EventOptions<T
 export const buildNameLookup =
   <T extends TableName>(table: T, nameOf: (row: RowOf<T>) => string): Names =>
   async (db, ids) => {
-    const rows = await anyTable(db)
+    const rows = await asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .selectAll()
       .where('id', 'in', ids)
@@ -56,7 +56,7 @@ export function entity<T extends TableName, S extends Subject>(table: T, about: 
   const historyReadBy: Action = about.historyReadBy ?? seenBy
   const rows = withEvents(table, about)
   const seen = (db: Reader, ability: Ability, action: Action = seenBy) =>
-    anyTable(db)
+    asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .where(visible<Subject>(ability, action, subject, table))
   const withId = (db: Reader, ability: Ability, id: string) => seen(db, ability).selectAll().where('id', '=', id)
@@ -66,7 +66,7 @@ export function entity<T extends TableName, S extends Subject>(table: T, about: 
   const names: Names = async (db, ids, lang) => {
     if (typeof name === 'function') return name(db, ids, lang)
     if (name === null) return new Map()
-    const found = await anyTable(db)
+    const found = await asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .select(['id', name])
       .where('id', 'in', ids)

@@ -9,7 +9,7 @@ export {
   readConfig,
   redactDatabaseUrl,
 } from './config/config.ts'
-export {adoptKeys, assertKeysMatchDatabase, confirmKeys} from './config/installation.store.ts'
+export {adoptKeys, assertKeysMatchDatabase, registerOrVerifyKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {type IdentityProvider, signOnProvider} from './config/provider-config.ts'
 export type {DeclaredCorrection, ReasonOnlyInput} from './corrections.ts'
@@ -63,11 +63,11 @@ export {isClusterSilent} from './db/mysql/dialect.ts'
 export {failoverMs} from './db/mysql/errors.ts'
 export {rawQuery} from './db/raw-query.ts'
 export {DatabaseNotEmptyError, type RebuildOptions, rebuildDatabase} from './db/rebuild.ts'
-export {anyTable, type RecordBatch, readBatch, rowById, type TableName, updateRow} from './db/rows.ts'
+export {asUntypedDatabase, type RecordBatch, readBatch, rowById, type TableName, updateRow} from './db/rows.ts'
 export {assertSchemaComplete, readSchemaLines} from './db/schema.ts'
 export {inSnapshot, type RawRow} from './db/snapshot.ts'
 export {compileSqlCondition, SqlCondition} from './db/sql-condition.ts'
-export {connectUnsynced} from './db/sqlite/dialect.ts'
+export {connectSqliteWithoutDiskSync} from './db/sqlite/dialect.ts'
 export {tryAcquireServerLock} from './db/sqlite/one-server.ts'
 export {clearTableChanges} from './db/table-changes.ts'
 export {columnsOfTable} from './db/table-columns.ts'
@@ -80,8 +80,8 @@ export {langs, readMessageAreas, type Translate, translator} from './i18n/transl
 export {
   type Deps,
   type LoadActorLinks,
-  listAbilityModules,
   listEnabledModules,
+  listEnabledModulesFromAbility,
   type Module,
   type ResolveScope,
   recordKinds,
@@ -133,7 +133,7 @@ export {
   visible,
   withoutIndex,
 } from './permissions/visible.ts'
-export {awaitBriefly, awaitPendingAccessRecords, recordReadAccess} from './record-access.ts'
+export {awaitPendingAccessRecords, awaitWriteOrContinueInBackground, recordReadAccess} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {formatTrailActor} from './trail/actor-name.ts'
 export type {Alert, AlertValue, NewEvent} from './trail/event.ts'

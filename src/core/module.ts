@@ -65,7 +65,8 @@ export const listEnabledModules = ({modules}: Pick<Deps, 'modules'>, {ability}: 
   enabledModulesByAbility.get(ability)?.modules ?? modules
 
 /** Lists the modules that were enabled when an ability was built, for code that has no `Deps`. */
-export const listAbilityModules = (ability: Ability): Module[] => listEnabledModules({modules: []}, {ability})
+export const listEnabledModulesFromAbility = (ability: Ability): Module[] =>
+  listEnabledModules({modules: []}, {ability})
 
 const cachedKinds = createObjectCache<readonly Module[], Map<string, RecordKind>>(1)
 

@@ -21,13 +21,13 @@ export const awaitPendingAccessRecords = async (): Promise<void> => void (await 
  * @throws the error of `act`, if it fails within the short wait
  */
 export const recordReadAccess = (deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> =>
-  awaitBriefly(deps, transactWithRetries(deps, caller, act))
+  awaitWriteOrContinueInBackground(deps, transactWithRetries(deps, caller, act))
 
 /**
  * Waits up to `maxWaitMs` for a write made while serving a page, then lets it finish in the background.
  * @throws the write's error if it fails during the wait; a later error is logged
  */
-export async function awaitBriefly({log}: Pick<Deps, 'log'>, write: Promise<void>): Promise<void> {
+export async function awaitWriteOrContinueInBackground({log}: Pick<Deps, 'log'>, write: Promise<void>): Promise<void> {
   let isWaited = true
   const written = write.catch((error: unknown) => {
     if (isWaited) throw error

@@ -19,7 +19,7 @@ import {transactWithCommitCheck} from './db/mysql/cluster.ts'
 import {retryOnLockConflict} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'
-import {type Alert, isClockIndependentEvent, isReadAccessEvent, type NewEvent} from './trail/event.ts'
+import {type Alert, isEventAllowedWithSuspectClock, isReadAccessEvent, type NewEvent} from './trail/event.ts'
 import type {EventTable} from './trail/tables.ts'
 import {appendEvents} from './trail/trail.store.ts'
 
@@ -140,7 +140,7 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
       pending = []
       if (some.length === 0) return
       const isInDoubt = beganInDoubt || hasClockLeapt()
-      if (isInDoubt && !caller.isReading && !some.every(({type}) => isClockIndependentEvent(type)))
+      if (isInDoubt && !caller.isReading && !some.every(({type}) => isEventAllowedWithSuspectClock(type)))
         throw conflict('refusal.clock')
       await appendEvents(db, deps.keys, origin, some)
       // Keep only what listeners need, to save memory when many thousands of records change.

@@ -5,7 +5,7 @@ import {buildCorrectionMethods} from './corrections.ts'
 import {insertMany} from './db/cached-insert.ts'
 import type {Database} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
-import {anyTable, type TableName, updateRow} from './db/rows.ts'
+import {asUntypedDatabase, type TableName, updateRow} from './db/rows.ts'
 import type {NewEvent} from './trail/event.ts'
 import type {Tx} from './transaction.ts'
 
@@ -148,7 +148,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
   /** Inserts a row without an event. The caller must put the returned `payload` into another event. */
   async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; payload: EventExtras}> {
     const row = newRow(tx, input, id)
-    await anyTable(tx.db)
+    await asUntypedDatabase(tx.db)
       .insertInto(table as 'any')
       .values(row)
       .execute()
@@ -215,7 +215,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
      * @throws Refusal not-found; conflict if the row has changed since `version`
      */
     async locked(tx: Tx, id: string, version: number | null, within: Partial<Database[T]> = {}): Promise<Row> {
-      const query = anyTable(tx.db)
+      const query = asUntypedDatabase(tx.db)
         .selectFrom(table as 'any')
         .selectAll()
         .where((where) => where.and({...(within as Fields), id}))
@@ -254,7 +254,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
 
     /** Deletes a row that was entered in error. The audit trail keeps its values. */
     async remove(tx: Tx, row: Row, verb = 'removed', more: EventExtras = {}): Promise<void> {
-      await anyTable(tx.db)
+      await asUntypedDatabase(tx.db)
         .deleteFrom(table as 'any')
         .where('id', '=', row.id)
         .execute()

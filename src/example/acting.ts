@@ -9,12 +9,12 @@ export async function buildDemoCaller(deps: Deps, actor: Caller['actor']): Promi
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-export const callerNamed = async (deps: Deps, account: string) =>
+export const loadDemoCallerByUsername = async (deps: Deps, account: string) =>
   buildDemoCaller(deps, await loadActorByUsername(deps, account))
 
 /** Runs `act` in a transaction as the named account, using the clock of `deps`. */
 export async function runAsAccount<T>(deps: Deps, account: string, act: (tx: Tx) => Promise<T>): Promise<T> {
-  return transact(deps, await callerNamed(deps, account), act)
+  return transact(deps, await loadDemoCallerByUsername(deps, account), act)
 }
 
 /**
@@ -24,7 +24,7 @@ export async function runAsAccount<T>(deps: Deps, account: string, act: (tx: Tx)
 export const hasDateArrived = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
 
 /** Caps a date at today, for steps that other demo scenarios depend on and that therefore cannot be skipped. */
-export const todayAtLatest = (deps: Deps, day: Day): Day => (hasDateArrived(deps, day) ? day : deps.clock.today())
+export const capDateAtToday = (deps: Deps, day: Day): Day => (hasDateArrived(deps, day) ? day : deps.clock.today())
 
 const morningOf = (day: Day): string => `${day}T03:00:00.000Z`
 
@@ -53,8 +53,8 @@ export type AccountRunner = <T>(account: string, act: (tx: Tx, deps: Deps, self:
  * Returns a function that runs `act` as an account on a date, capped at today. `self` is the ID of the account's
  * official.
  */
-export function runnerOnDate(deps: Deps, day: string): AccountRunner {
-  const then = {...deps, clock: pastClock(todayAtLatest(deps, day))}
+export function createBackdatedRunner(deps: Deps, day: string): AccountRunner {
+  const then = {...deps, clock: pastClock(capDateAtToday(deps, day))}
   return async (account, act) => {
     const actor = await loadActorByUsername(then, account)
     const caller = await buildDemoCaller(then, actor)
@@ -64,6 +64,6 @@ export function runnerOnDate(deps: Deps, day: string): AccountRunner {
 
 /** Pretends it is an earlier day, so that the demo can write the past through the same actions as the present. */
 export function depsOnDate(deps: Deps, plannedOn: Day): Deps {
-  const day = todayAtLatest(deps, plannedOn)
+  const day = capDateAtToday(deps, plannedOn)
   return {...deps, clock: fixedInstantClock(day, morningOf(day))}
 }

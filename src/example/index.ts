@@ -11,7 +11,7 @@ import {demo as duties} from './duties/index.ts'
 import {demo as integrity} from './integrity/index.ts'
 import {demo as performance} from './performance/index.ts'
 import {demo as personnel} from './personnel/index.ts'
-import {certificatesDemo} from './personnel/owner.ts'
+import {seedCertificateRequests} from './personnel/owner.ts'
 import {demo as privacy} from './privacy/index.ts'
 import {seedProvince} from './province.ts'
 import {demo as quality} from './quality/index.ts'
@@ -31,7 +31,7 @@ export const exampleSeedSteps = {
   performance,
   async salary(deps: Deps) {
     await salary(deps)
-    await certificatesDemo(deps)
+    await seedCertificateRequests(deps)
   },
   integrity,
   damrongtham,

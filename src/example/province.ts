@@ -1,17 +1,17 @@
 import {readFileSync} from 'node:fs'
 import {type Caller, consoleActor, type Deps, type Tx, transact} from '#core'
 import {
+  exampleUnitsCsvUrl,
   findOfficialByNationalId,
   findUnitByName,
   importOfficials,
   parseUnitsCsv,
   seedUnits,
-  shippedUnits,
 } from '#modules/personnel'
 import {confirmGrant, createAccount, getRoleScopeKind, grantRole, recordSignIn} from '#services/accounts'
 import {alerts} from '#services/alerts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
-import {buildDemoCaller, callerNamed} from './acting.ts'
+import {buildDemoCaller, loadDemoCallerByUsername} from './acting.ts'
 import {exampleLang} from './language.ts'
 import {type DemoPerson, demoPeople} from './people.ts'
 import {readExampleWorkbook} from './workbook.ts'
@@ -21,7 +21,7 @@ export async function seedProvince(program: Deps): Promise<void> {
   // Alerts are switched off, because the example office was set up years ago and would have none left from its setup.
   const deps = {...program, listeners: program.listeners.filter((each) => ![alerts.listeners].flat().includes(each))}
   const installer = await buildDemoCaller(deps, consoleActor('demo'))
-  await transact(deps, installer, (tx) => seedUnits(tx, parseUnitsCsv(readFileSync(shippedUnits))))
+  await transact(deps, installer, (tx) => seedUnits(tx, parseUnitsCsv(readFileSync(exampleUnitsCsvUrl))))
   await importOfficials(deps, installer, await readExampleWorkbook(), {fileName: 'officials-mukdahan.xlsx'})
   // The governor is created first: no one exists yet to confirm that role, and the governor confirms all other
   // privileged roles.
@@ -34,7 +34,7 @@ const creationPriority = ({role}: DemoPerson) => Number(role === 'governor')
 async function createAndConfirmPerson(deps: Deps, installer: Caller, person: DemoPerson): Promise<void> {
   const grant = await transact(deps, installer, (tx) => makePerson(deps, tx, person))
   if (!grant) return
-  const governor = await callerNamed(deps, 'governor')
+  const governor = await loadDemoCallerByUsername(deps, 'governor')
   if (person.role === 'governor')
     return transact(deps, governor, (tx) => recordSignIn(tx, governor.actor.accountId ?? ''))
   const waiting = await deps.db

@@ -1,6 +1,6 @@
 // The personnel workbook of the example. The English example imports the same rows with the names in Latin letters.
 import {readFileSync} from 'node:fs'
-import {type Cell, formatCellAsText, isBadCell, type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type Cell, type ExportCellValue, formatCellAsText, isUnreadableCell, writeWorkbook} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {cleanText, sortKey} from '#thai'
 import {exampleLang} from './language.ts'
@@ -25,9 +25,9 @@ const titles: Romanisations = {
   ว่าที่ร้อยตรีหญิง: 'Ms',
 }
 
-function romaniseCell(cell: Cell, romanisations: Romanisations | undefined): WrittenCell {
+function romaniseCell(cell: Cell, romanisations: Romanisations | undefined): ExportCellValue {
   const thai = cleanText(formatCellAsText(cell))
-  if (!romanisations || thai === '') return isBadCell(cell) ? cell.text : cell
+  if (!romanisations || thai === '') return isUnreadableCell(cell) ? cell.text : cell
   const romanised = romanisations[thai]
   if (!romanised) throw new Error(`the example has no romanisation of ${thai}`)
   return romanised

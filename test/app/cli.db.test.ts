@@ -7,7 +7,7 @@ import {readKeys} from '#lib'
 import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {dropTrailTriggers, recordTestEvents} from '../services/seals/support.ts'
 import {depsWithDatabase} from '../support/app.ts'
-import {commandLine} from '../support/command-line.ts'
+import {setUpCommandLineRunner} from '../support/command-line.ts'
 import {onceOf} from '../support/database.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
 
@@ -17,7 +17,7 @@ const once = onceOf(test)
 const workbook = 'src/example/data/officials-mukdahan.xlsx'
 
 once('`token add` creates an API token and reports that the account’s owner is notified', async (t) => {
-  const {run} = await commandLine(t)
+  const {run} = await setUpCommandLineRunner(t)
   await run('account', 'add', 'somsri', '--called', 'นางสมศรี ใจดี')
   const add = (areas: string) => run('token', 'add', 'somsri', '--name', 'รายงาน', '--areas', areas, '--json')
   const {json, err} = await add('personnel,audit')
@@ -28,7 +28,7 @@ once('`token add` creates an API token and reports that the account’s owner is
 })
 
 test.serial('the commands seed the units, import the personnel workbook and run the compliance check', async (t) => {
-  const {run, folder} = await commandLine(t)
+  const {run, folder} = await setUpCommandLineRunner(t)
   t.like((await run('seed', '--json')).json(), {added: 51, known: 0})
   t.like((await run('seed', '--json')).json(), {added: 0, known: 51})
   t.regex((await run('seed')).out, /มีอยู่แล้ว 51 หน่วย/)
@@ -75,7 +75,7 @@ test.serial('the commands seed the units, import the personnel workbook and run 
 once(
   'an import with ambiguous values exits with 1; an answers file resolves the values, and its answers are remembered unless it is a dry run',
   async (t) => {
-    const {run, folder} = await commandLine(t)
+    const {run, folder} = await setUpCommandLineRunner(t)
     await run('seed')
     const file = join(folder, 'people.xlsx')
     const answers = join(folder, 'answers.json')
@@ -100,7 +100,7 @@ once(
 once(
   '`rules eval` evaluates one rule or several without a database, and returns the results in input order',
   async (t) => {
-    const {run, folder} = await commandLine(t)
+    const {run, folder} = await setUpCommandLineRunner(t)
     const facts = join(folder, 'facts.json')
     writeFileSync(facts, JSON.stringify({birthDate: '1967-10-02', retiresOn: '2027-10-01'}))
     const one = await run(
@@ -135,7 +135,7 @@ once(
 )
 
 once('invalid arguments exit with 2 and print the correct usage', async (t) => {
-  const {run} = await commandLine(t)
+  const {run} = await setUpCommandLineRunner(t)
   for (const args of [
     ['nonsense'],
     ['rules', 'eval'],
@@ -154,7 +154,7 @@ once('invalid arguments exit with 2 and print the correct usage', async (t) => {
 })
 
 once('`account add` prints a password setup link, and `account grant` assigns a role over a unit', async (t) => {
-  const {run} = await commandLine(t)
+  const {run} = await setUpCommandLineRunner(t)
   await run('seed')
   const added = await run('account', 'add', 'somchai', '--called', 'สมชาย ใจดี', '--json')
   t.is(added.code, 0)
@@ -166,7 +166,7 @@ once('`account add` prints a password setup link, and `account grant` assigns a 
 })
 
 once('the command line prints Thai by default, and English when the .env file selects it', async (t) => {
-  const {runIn, folder} = await commandLine(t)
+  const {runIn, folder} = await setUpCommandLineRunner(t)
   t.regex((await runIn(folder, 'doctor')).out, /ฐานข้อมูล/)
   t.regex((await runIn(folder, 'trail', 'verify')).out, /^ตรวจสอบแล้ว \d+ เหตุการณ์ ไม่ผ่านการตรวจสอบ 0 รายการ\n$/)
   t.regex((await runIn(folder, '--help')).out, /^npm run demo:en$/m)
@@ -175,7 +175,7 @@ once('the command line prints Thai by default, and English when the .env file se
   t.regex((await runIn(folder, 'check', '--all')).err, /^ใช้ตัวเลือก --all ไม่ถูกต้อง\n/)
   writeFileSync(join(folder, '.env'), 'MUKDA_LANG=en\n')
   // A process reads its language setting only once, so a new process is needed.
-  const {out} = await (await commandLine(t)).runIn(folder, 'doctor')
+  const {out} = await (await setUpCommandLineRunner(t)).runIn(folder, 'doctor')
   t.regex(out, /database/i)
   t.notRegex(out, /ฐานข้อมูล/)
 })
@@ -183,7 +183,7 @@ once('the command line prints Thai by default, and English when the .env file se
 once(
   'an unknown unit type blocks the unit import until an answers file maps it, and the answer is saved',
   async (t) => {
-    const {run, folder} = await commandLine(t)
+    const {run, folder} = await setUpCommandLineRunner(t)
     const units = join(folder, 'units.csv')
     const answers = join(folder, 'answers.json')
     writeFileSync(units, 'ชื่อหน่วยงาน,สังกัด,กระทรวง,ประเภท\nจังหวัดก,,มท,จังหวัด\nคลังก,จังหวัดก,กค,ภูมิภาค\n')
@@ -197,44 +197,47 @@ once(
   },
 )
 
-once('given a saved hash of the audit trail, both `trail verify` and the standalone script detect that the trail was rewritten', async (t) => {
-  const {runIn, folder, url} = await commandLine(t)
-  const trail = (...args: string[]) => runIn(folder, 'trail', ...args)
-  const deps = depsWithDatabase(openDatabase(url), {
-    keys: readKeys(readConfig({DATA_DIR: folder}).secretFile),
-    modules: [],
-  })
-  t.teardown(() => deps.db.destroy())
-  copyFileSync('bin/verify-trail.mjs', join(folder, 'verify.mjs'))
-  const outsider = (...files: string[]) =>
-    spawnSync(process.execPath, ['verify.mjs', ...files], {cwd: folder, encoding: 'utf8'})
-  await recordTestEvents(deps, 3)
-  t.like((await trail('seal', 'seal', '--json')).json(), {events: 3, number: 1})
-  await recordTestEvents(deps, 1)
-  t.like((await trail('export', 'first', '--json')).json(), {ok: true, seals: 2})
-  const exported = readFileSync(join(folder, 'first'), 'utf8')
-  t.notRegex(exported, /test\.mark|console:/)
-  t.is(outsider('first', 'seal').status, 0)
-  const spoilt = [
-    [exported.replace(/ \w{64}/, ` ${'0'.repeat(64)}`), /seal 1: its events/],
-    [exported.replace('sealed-at: 2', 'sealed-at: 1'), /seal 1: its signature.*\nseal 2: it does not follow/],
-    [exported.slice(0, -98), /ends before/],
-  ] as const
-  for (const [text, why] of spoilt) {
-    writeFileSync(join(folder, 'spoilt'), text)
-    t.regex(outsider('spoilt').stdout, why)
-  }
+once(
+  'given a saved hash of the audit trail, both `trail verify` and the standalone script detect that the trail was rewritten',
+  async (t) => {
+    const {runIn, folder, url} = await setUpCommandLineRunner(t)
+    const trail = (...args: string[]) => runIn(folder, 'trail', ...args)
+    const deps = depsWithDatabase(openDatabase(url), {
+      keys: readKeys(readConfig({DATA_DIR: folder}).secretFile),
+      modules: [],
+    })
+    t.teardown(() => deps.db.destroy())
+    copyFileSync('bin/verify-trail.mjs', join(folder, 'verify.mjs'))
+    const outsider = (...files: string[]) =>
+      spawnSync(process.execPath, ['verify.mjs', ...files], {cwd: folder, encoding: 'utf8'})
+    await recordTestEvents(deps, 3)
+    t.like((await trail('seal', 'seal', '--json')).json(), {events: 3, number: 1})
+    await recordTestEvents(deps, 1)
+    t.like((await trail('export', 'first', '--json')).json(), {ok: true, seals: 2})
+    const exported = readFileSync(join(folder, 'first'), 'utf8')
+    t.notRegex(exported, /test\.mark|console:/)
+    t.is(outsider('first', 'seal').status, 0)
+    const spoilt = [
+      [exported.replace(/ \w{64}/, ` ${'0'.repeat(64)}`), /seal 1: its events/],
+      [exported.replace('sealed-at: 2', 'sealed-at: 1'), /seal 1: its signature.*\nseal 2: it does not follow/],
+      [exported.slice(0, -98), /ends before/],
+    ] as const
+    for (const [text, why] of spoilt) {
+      writeFileSync(join(folder, 'spoilt'), text)
+      t.regex(outsider('spoilt').stdout, why)
+    }
 
-  await dropTrailTriggers(deps)
-  const id = exported.slice(0, 26)
-  await deps.db.updateTable('event').set({actor: 'คนอื่น'}).where('id', '=', id).execute()
-  await deps.db.deleteFrom('trailSeal').execute()
-  await trail('export', 'second')
-  const verified = await trail('verify', '--against', 'seal')
-  t.deepEqual([verified.code, verified.out.includes(id)], [1, true])
-  t.is(outsider('second', 'seal').status, 1)
-  t.true(outsider('second', 'first').stdout.includes(`event ${id}: altered`))
-  t.is((await trail('verify', '--against', 'verify.mjs')).code, 2)
-  t.is((await trail('verify', 'seal')).code, 2)
-  t.is((await trail('seal', 'nowhere/seal')).code, 2)
-})
+    await dropTrailTriggers(deps)
+    const id = exported.slice(0, 26)
+    await deps.db.updateTable('event').set({actor: 'คนอื่น'}).where('id', '=', id).execute()
+    await deps.db.deleteFrom('trailSeal').execute()
+    await trail('export', 'second')
+    const verified = await trail('verify', '--against', 'seal')
+    t.deepEqual([verified.code, verified.out.includes(id)], [1, true])
+    t.is(outsider('second', 'seal').status, 1)
+    t.true(outsider('second', 'first').stdout.includes(`event ${id}: altered`))
+    t.is((await trail('verify', '--against', 'verify.mjs')).code, 2)
+    t.is((await trail('verify', 'seal')).code, 2)
+    t.is((await trail('seal', 'nowhere/seal')).code, 2)
+  },
+)

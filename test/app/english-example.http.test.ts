@@ -100,20 +100,23 @@ slow(test)(
   },
 )
 
-slow(test)('each example finding about late delivery refers to a construction stage that its audit actually sampled', async (t) => {
-  const {deps} = await englishDemo(t)
-  const rows = await deps.db
-    .selectFrom('finding')
-    .innerJoin('workingPaper', 'workingPaper.engagementId', 'finding.engagementId')
-    .select(['finding.conditionFound', 'workingPaper.sample'])
-    .where('finding.conditionFound', 'like', 'Stage %')
-    .where('workingPaper.reference', '=', 'A-2')
-    .execute()
-  t.is(rows.length, 2)
-  for (const {conditionFound, sample} of rows) {
-    const isSampled = parseStoredSample(sample)?.drawn.some(({number}) =>
-      conditionFound?.startsWith(`Stage ${number} `),
-    )
-    t.true(isSampled, conditionFound ?? '')
-  }
-})
+slow(test)(
+  'each example finding about late delivery refers to a construction stage that its audit actually sampled',
+  async (t) => {
+    const {deps} = await englishDemo(t)
+    const rows = await deps.db
+      .selectFrom('finding')
+      .innerJoin('workingPaper', 'workingPaper.engagementId', 'finding.engagementId')
+      .select(['finding.conditionFound', 'workingPaper.sample'])
+      .where('finding.conditionFound', 'like', 'Stage %')
+      .where('workingPaper.reference', '=', 'A-2')
+      .execute()
+    t.is(rows.length, 2)
+    for (const {conditionFound, sample} of rows) {
+      const isSampled = parseStoredSample(sample)?.drawn.some(({number}) =>
+        conditionFound?.startsWith(`Stage ${number} `),
+      )
+      t.true(isSampled, conditionFound ?? '')
+    }
+  },
+)

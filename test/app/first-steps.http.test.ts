@@ -2,7 +2,7 @@ import test from 'ava'
 import {shippedHolidayYears} from '#thai'
 import type {Client} from '../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
-import {newOffice} from '../support/new-office.ts'
+import {setUpEmptyInstallation} from '../support/new-office.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {countQueries} from '../support/queries.ts'
 
@@ -12,7 +12,7 @@ const stepsOf = async (client: Client): Promise<Step[]> =>
 const ticksOf = async (client: Client) => (await stepsOf(client)).map(({isDone}) => Number(isDone)).join('')
 
 test('in a new office the auditor, HR officer and secretary each get their own getting-started checklist, and all its links work', async (t) => {
-  const {deps, as, start, addUnits} = await newOffice(t)
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t)
   const {named} = await addUnits()
   const province = named('จังหวัดยโสธร').id
   const people = [
@@ -32,7 +32,7 @@ test('in a new office the auditor, HR officer and secretary each get their own g
 })
 
 test('getting-started items are ticked automatically, and the completed checklist disappears and runs no more queries', async (t) => {
-  const {deps, as, start, addUnits} = await newOffice(t)
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t)
   await start()
   const province = (await addUnits()).named('จังหวัดยโสธร').id
   const secretary = await as('committee-secretary', province)
@@ -52,8 +52,8 @@ test('the administrator is warned of a missing holiday table from two months bef
   const last = Math.max(...shippedHolidayYears())
   const year = String(last + 544)
   const isTold = async (client: Client) => (await client.get('/')).text.includes(`ตารางวันหยุดราชการปี ${year}`)
-  t.false(await isTold((await newOffice(t, {today: `${last}-10-31`})).admin))
-  const {admin, as} = await newOffice(t, {today: `${last}-11-01`})
+  t.false(await isTold((await setUpEmptyInstallation(t, {today: `${last}-10-31`})).admin))
+  const {admin, as} = await setUpEmptyInstallation(t, {today: `${last}-11-01`})
   t.true(await isTold(admin))
   t.false(await isTold(await as('governor', null)))
   const table = {year, days: `1/1/${year} วันขึ้นปีใหม่`, reason: 'ตามประกาศ'}

@@ -5,7 +5,7 @@ import {settings} from '#services/settings'
 import type {ReadTasks, Task, TaskTone} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
 import {person} from '../support/people.ts'
-import {hrDesk} from '../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../support/personnel/hr-desk.ts'
 import {taskSourceForAllUsers} from '../support/tasks.ts'
 
 const task = (tone: TaskTone, count: number | null, href: string): Task => ({
@@ -93,7 +93,7 @@ test('a user without a role is told whom to contact', async (t) => {
 })
 
 test('the home page shows agency staff the name of their own agency', async (t) => {
-  const {as, official, named, page} = await hrDesk(t)
+  const {as, official, named, page} = await setUpPersonnelOrderOffice(t)
   const officeOf = async (who: Parameters<typeof as>[0]) => (await (await as(who)).getJson('/')).json().office
   t.is(await officeOf({officialId: official.id}), 'สำนักงานคลังจังหวัดมุกดาหาร')
   t.is(await officeOf({roles: ['unit-head'], unitId: named('กลุ่มงานความมั่นคง').id}), 'ที่ทำการปกครองจังหวัดมุกดาหาร')

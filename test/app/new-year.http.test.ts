@@ -5,7 +5,7 @@ import {auditOffice} from '../support/audit/audit-office.ts'
 import {writeFixture} from '../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
-import {resultsOffice} from '../support/performance/period-results.ts'
+import {setUpAgreementResultsOffice} from '../support/performance/period-results.ts'
 import {prefilledValues} from '../support/personnel/official-form.ts'
 
 type Row = {name: string; state: string; href: string}
@@ -33,7 +33,7 @@ for (const [today, year, isAnnounced, report] of [
   })
 
 test('last year’s final reports stay open on the new-year checklist until they are submitted', async (t) => {
-  const {deps, hr, measured, signedOnPaper} = await resultsOffice(t)
+  const {deps, hr, measured, signedOnPaper} = await setUpAgreementResultsOffice(t)
   await signedOnPaper(await measured())
   const stateOn = async (day: string) => {
     deps.clock.today = () => day

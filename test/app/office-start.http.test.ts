@@ -7,12 +7,12 @@ import {changeSettings, letterPrefix, readSetting} from '#services/settings'
 import {type Client, depsWithDatabase, serve, testDay} from '../support/app.ts'
 import {insertTestCommittee} from '../support/committee/committees.ts'
 import {consoleCaller} from '../support/console.ts'
-import {linkOffice} from '../support/damrongtham/links.ts'
-import {newOffice, yasothonSetupInput} from '../support/new-office.ts'
+import {setUpReferralOffice} from '../support/damrongtham/links.ts'
+import {setUpEmptyInstallation, yasothonSetupInput} from '../support/new-office.ts'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {countQueries} from '../support/queries.ts'
-import {alertTexts} from '../support/services/alerts.ts'
+import {readOpenAlertTexts} from '../support/services/alerts.ts'
 
 const without = (...off: string[]) => ({modules: yasothonSetupInput.modules.filter((name) => !off.includes(name))})
 const hrefsOn = async (client: Client) =>
@@ -21,12 +21,12 @@ const subjectsJudged = async ({db}: Deps) =>
   (await db.selectFrom('ruleResult').select('subject').distinct().execute()).map(({subject}) => subject)
 
 async function officeWithUnits(t: ExecutionContext) {
-  const office = await newOffice(t)
-  return {...office, province: (await seededUnits(office.deps)).named('จังหวัดมุกดาหาร').id}
+  const office = await setUpEmptyInstallation(t)
+  return {...office, province: (await seedTestUnits(office.deps)).named('จังหวัดมุกดาหาร').id}
 }
 
 test('the start form sets the province, letter prefix, districts and last document numbers; Today links to it until it is saved', async (t) => {
-  const {deps, admin, start} = await newOffice(t)
+  const {deps, admin, start} = await setUpEmptyInstallation(t)
   t.true((await hrefsOn(admin)).includes('/start'))
   t.regex((await admin.get('/start')).text, /value="15\/0?1\/2570"/)
   t.is((await start({'last-order': '๑๒๐'})).status, 200)
@@ -48,7 +48,7 @@ test('the start form sets the province, letter prefix, districts and last docume
 })
 
 test('the start form reports all invalid fields at once, and rejects a stale version', async (t) => {
-  const {start} = await newOffice(t)
+  const {start} = await setUpEmptyInstallation(t)
   const wrong = await start({
     province: '',
     letterPrefix: '',
@@ -143,7 +143,7 @@ test('disabling a module also disables the modules that depend on it, and adds n
 })
 
 test('an approval request of a disabled module is hidden and cannot be signed until the module is enabled', async (t) => {
-  const {chief, sorted, bySystem} = await linkOffice(t)
+  const {chief, sorted, bySystem} = await setUpReferralOffice(t)
   const {id, version} = await (await (await sorted()).proposed()).paper()
   const switchOff = (off: string[]) => bySystem((tx) => changeSettings(tx, 'ทดลอง', {'modules.off': off}))
   const sign = async () =>
@@ -156,7 +156,7 @@ test('an approval request of a disabled module is hidden and cannot be signed un
 })
 
 test('the administrator can correct a mistyped province name, but cannot rename any other unit', async (t) => {
-  const {deps, admin, start, addUnits} = await newOffice(t)
+  const {deps, admin, start, addUnits} = await setUpEmptyInstallation(t)
   await start({province: 'ยโสทร'})
   const naming = {name: 'จังหวัดยโสธร', ministry: 'กระทรวงมหาดไทย', manner: 'correction', version: '1'}
   t.is((await admin.post(`/personnel/units/${await findRootUnitId(deps.db)}/naming`, naming)).status, 303)
@@ -166,18 +166,18 @@ test('the administrator can correct a mistyped province name, but cannot rename 
 })
 
 test('oversight officers are alerted when the administrator later disables a module or changes the start date of the records', async (t) => {
-  const {deps, admin, start} = await newOffice(t)
+  const {deps, admin, start} = await setUpEmptyInstallation(t)
   await start(without('privacy'))
   const later = depsWithDatabase(deps.db, {today: '2027-01-16', keys: deps.keys})
   const client = await serve(t, later)
   const signedIn = async (role: Role, unitId: string | null) =>
     client.as((await person(later, {roles: [role], unitId})).cookie)
   const hr = await signedIn('hr-head', await findRootUnitId(deps.db))
-  t.deepEqual(await alertTexts(hr), [])
+  t.deepEqual(await readOpenAlertTexts(hr), [])
   const version = String((await admin.getJson('/start')).json().form.version)
   const changed = {...yasothonSetupInput, ...without('privacy', 'control'), recordsBegin: '16/1/2570', version}
   t.is((await (await signedIn('administrator', null)).post('/start', changed)).status, 303)
-  const text = String(await alertTexts(hr))
+  const text = String(await readOpenAlertTexts(hr))
   t.regex(text, /เป็น “[^”]*ควบคุมภายใน/)
   t.regex(text, /จาก “15 ม.ค. 2570” เป็น “16 ม.ค. 2570”/)
 })

@@ -2,7 +2,7 @@
 import {cpSync, readdirSync, readFileSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
-import {commandLine} from '../support/command-line.ts'
+import {setUpCommandLineRunner} from '../support/command-line.ts'
 import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
 
@@ -12,7 +12,7 @@ const allCommands = [...historyCommands, ['export', 'officials']]
 /** A command line with the default settings, where the current folder decides which installation is used. */
 async function office(t: ExecutionContext) {
   const [otherFolder, files] = [tempFolder(t), tempFolder(t)]
-  const {runIn, folder} = await commandLine(t, {DATA_DIR: '', DATABASE_URL: '', MUKDA_LANG: 'en'})
+  const {runIn, folder} = await setUpCommandLineRunner(t, {DATA_DIR: '', DATABASE_URL: '', MUKDA_LANG: 'en'})
   const fileOf = (command: string[]) => join(files, `${command.join('-')}.xlsx`)
   const writeIn = (cwd: string, command: string[]) => runIn(cwd, ...command, fileOf(command))
   const contents = () => readdirSync(files).map((name) => readFileSync(join(files, name), 'base64'))
@@ -20,35 +20,38 @@ async function office(t: ExecutionContext) {
   return {runIn, writeIn, contents, folder, otherFolder}
 }
 
-onceOf(test)('a command that is run from the wrong folder neither creates a database nor overwrites its output file', async (t) => {
-  const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
-  await runIn(folder, 'import', 'officials', resolve('src/example/data/officials-mukdahan.xlsx'))
-  for (const command of allCommands) t.is((await writeIn(folder, command)).code, 0)
-  const before = contents()
-  for (const command of allCommands) {
-    const {code, err} = await writeIn(otherFolder, command)
-    t.is(code, 2)
-    t.regex(err, /No Mukda database was found/)
-  }
-  t.deepEqual(readdirSync(otherFolder), [])
+onceOf(test)(
+  'a command that is run from the wrong folder neither creates a database nor overwrites its output file',
+  async (t) => {
+    const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
+    await runIn(folder, 'import', 'officials', resolve('src/example/data/officials-mukdahan.xlsx'))
+    for (const command of allCommands) t.is((await writeIn(folder, command)).code, 0)
+    const before = contents()
+    for (const command of allCommands) {
+      const {code, err} = await writeIn(otherFolder, command)
+      t.is(code, 2)
+      t.regex(err, /No Mukda database was found/)
+    }
+    t.deepEqual(readdirSync(otherFolder), [])
 
-  // An earlier mistake has left an empty installation in the wrong folder.
-  await runIn(otherFolder, 'migrate')
-  for (const command of allCommands) {
-    const {code, err} = await writeIn(otherFolder, command)
-    t.is(code, 1)
-    t.regex(err, /was not overwritten/)
-  }
-  t.deepEqual(contents(), before)
+    // An earlier mistake has left an empty installation in the wrong folder.
+    await runIn(otherFolder, 'migrate')
+    for (const command of allCommands) {
+      const {code, err} = await writeIn(otherFolder, command)
+      t.is(code, 1)
+      t.regex(err, /was not overwritten/)
+    }
+    t.deepEqual(contents(), before)
 
-  await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')
-  for (const command of allCommands) {
-    const {code, err} = await writeIn(folder, command)
-    // On a slow machine a command also prints its progress, in lines that end with a percentage.
-    t.deepEqual({code, err: err.replace(/^.*\d%\n/gm, '')}, {code: 0, err: ''})
-  }
-  t.notDeepEqual(contents(), before)
-})
+    await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')
+    for (const command of allCommands) {
+      const {code, err} = await writeIn(folder, command)
+      // On a slow machine a command also prints its progress, in lines that end with a percentage.
+      t.deepEqual({code, err: err.replace(/^.*\d%\n/gm, '')}, {code: 0, err: ''})
+    }
+    t.notDeepEqual(contents(), before)
+  },
+)
 
 onceOf(test)(
   'a file with newer data is not overwritten with older data, and no command overwrites the key file',
@@ -67,7 +70,7 @@ onceOf(test)(
 )
 
 test('a database without tables is not backed up', async (t) => {
-  const {runIn, folder} = await commandLine(t, {DATABASE_URL: await emptyDatabaseUrl()})
+  const {runIn, folder} = await setUpCommandLineRunner(t, {DATABASE_URL: await emptyDatabaseUrl()})
   t.is((await runIn(folder, 'backup', 'office.backup')).code, 2)
   t.deepEqual(readdirSync(folder), [])
   await runIn(folder, 'migrate')

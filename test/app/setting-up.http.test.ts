@@ -1,7 +1,7 @@
 // Tests the administrator's setup checklist, the standard units, and the default scope of each role.
 import test from 'ava'
 import type {Client} from '../support/app.ts'
-import {newOffice} from '../support/new-office.ts'
+import {setUpEmptyInstallation} from '../support/new-office.ts'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 
@@ -10,7 +10,7 @@ const stepsOf = async (client: Client): Promise<Step[]> =>
   (await client.getJson('/')).json().firstSteps.flatMap(({rows}: {rows: Step[]}) => rows)
 
 test('a step of the administrator’s setup checklist keeps its number when other steps are done', async (t) => {
-  const {admin, start} = await newOffice(t)
+  const {admin, start} = await setUpEmptyInstallation(t)
   const marks = async () => (await stepsOf(admin)).map(({place, isDone}) => (isDone ? 'x' : place)).join('')
   t.is(await marks(), '123456')
   t.is((await admin.get('/')).text.split('href="/start/units"').length, 2, 'a step is not shown as a task too')
@@ -21,7 +21,7 @@ test('a step of the administrator’s setup checklist keeps its number when othe
 })
 
 test('one form creates the province’s standard units and district offices, and submitting it again adds nothing', async (t) => {
-  const {deps, admin, as, start} = await newOffice(t)
+  const {deps, admin, as, start} = await setUpEmptyInstallation(t)
   const units = () => deps.db.selectFrom('unit').select(['id', 'name', 'abbreviation', 'kind', 'reportsToId']).execute()
   t.like(await admin.get('/start/units'), {status: 303, location: '/start'})
   t.is((await admin.post('/start/units', {})).status, 409)
@@ -44,7 +44,7 @@ test('one form creates the province’s standard units and district offices, and
 })
 
 test('the standard units are created even when the letter prefix lacks the province’s abbreviation', async (t) => {
-  const {deps, admin, start} = await newOffice(t)
+  const {deps, admin, start} = await setUpEmptyInstallation(t)
   await start({letterPrefix: '0017'})
   t.is((await admin.post('/start/units', {})).status, 303)
   const office = deps.db.selectFrom('unit').select('abbreviation').where('kind', '=', 'provincial-office')
@@ -52,7 +52,7 @@ test('the standard units are created even when the letter prefix lacks the provi
 })
 
 test('the role assignment form suggests the role’s usual scope, and asks for confirmation of another type of scope', async (t) => {
-  const {deps, admin, start, addUnits} = await newOffice(t)
+  const {deps, admin, start, addUnits} = await setUpEmptyInstallation(t)
   await start()
   const {named} = await addUnits()
   const [province, group] = [named('จังหวัดยโสธร').id, named('กลุ่มงานควบคุมโรคติดต่อ').id]

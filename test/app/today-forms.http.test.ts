@@ -2,7 +2,7 @@ import test from 'ava'
 import {serve} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
-import {rowOpening} from '../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../support/tasks.ts'
 
 type Row = {href: string; items?: Row[]}
 
@@ -66,5 +66,5 @@ test('Today names each role and password reset that waits for confirmation, and 
   const items: {kind: string; href: string; what: string}[] = (await governor.getJson('/accounts/confirmations')).json()
     .items
   t.deepEqual([...new Set(items.map(({kind}) => kind))].sort(), ['grant', 'link'])
-  for (const {href, what} of items) t.true((await rowOpening(governor, href)).includes(what), what)
+  for (const {href, what} of items) t.true((await findTodayTaskLinkingTo(governor, href)).includes(what), what)
 })

@@ -4,12 +4,12 @@ import type {Module} from '#core'
 import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {getRoleScopeKind} from '#services/accounts'
-import {defineTaskSource, type Task, whoCan} from '#services/tasks'
+import {audienceWithPermission, defineTaskSource, type Task} from '#services/tasks'
 import {listPage, type NavEntry, redirectAfterChange, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {person, signedInClient} from '../support/people.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {taskSourceForAllUsers} from '../support/tasks.ts'
 
 const label = {key: 'home.title'}
@@ -244,7 +244,7 @@ test('menu counts are loaded once, by the first full page, and never for JSON, i
 test('a task source is not called for a user who lacks its permission', async (t) => {
   const asked: string[] = []
   const source = (action: 'read' | 'change') =>
-    defineTaskSource(whoCan(action, 'Holiday'), async () => {
+    defineTaskSource(audienceWithPermission(action, 'Holiday'), async () => {
       asked.push(action)
       return []
     })
@@ -328,7 +328,7 @@ test('in an office without any records, every menu entry of every role opens', a
   }
   t.deepEqual(await refused({roles: ['administrator']}), [])
   t.deepEqual(await refused({}), [])
-  const unitId = (await seededUnits(deps)).units.find(({parentId}) => parentId === null)?.id ?? null
+  const unitId = (await seedTestUnits(deps)).units.find(({parentId}) => parentId === null)?.id ?? null
   const ofRoles: string[] = []
   for (const role of roles.filter((each) => getRoleScopeKind(each) === 'unit'))
     ofRoles.push(...(await refused({roles: [role], unitId})))

@@ -3,18 +3,18 @@ import {readdirSync, symlinkSync, writeFileSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {confirmKeys, type Deps, openDatabase, pendingMigrations} from '#core'
+import {type Deps, openDatabase, pendingMigrations, registerOrVerifyKeys} from '#core'
 import {isDatabaseServer} from '#core/db/dialect.ts'
 import {systemClock} from '#lib'
 import {summariseDatabase} from '../support/contents.ts'
 import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
-import {exampleImageKeys} from '../support/example.ts'
+import {exampleEncryptionKeys} from '../support/example.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {git} from '../support/git.ts'
 import {withInterruptedMigration} from '../support/interruption.ts'
-import {releasedDatabase} from '../support/released.ts'
+import {openReleasedDatabase} from '../support/released.ts'
 import type {ReleasedFormat} from '../support/released-formats.ts'
-import {isMysqlPass} from '../support/servers/mariadb.ts'
+import {isMysqlTestRun} from '../support/servers/mariadb.ts'
 
 async function urlOf(db: Deps['db']): Promise<string> {
   const query = isDatabaseServer(db) ? 'select database() as name' : 'select file as name from pragma_database_list'
@@ -24,7 +24,7 @@ async function urlOf(db: Deps['db']): Promise<string> {
 
 function installation(t: ExecutionContext, url: string) {
   const folder = tempFolder(t)
-  const secret = Object.entries(exampleImageKeys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
+  const secret = Object.entries(exampleEncryptionKeys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
   writeFileSync(join(folder, 'secret'), secret.join(''), {mode: 0o600})
   const run = (args: string[], settings = {}, cwd = '.') =>
     new Promise<{code: unknown; out: string; err: string}>((settle) => {
@@ -42,7 +42,7 @@ function installation(t: ExecutionContext, url: string) {
 }
 
 async function oldInstallation(t: ExecutionContext, format: ReleasedFormat) {
-  const db = await releasedDatabase(t, format)
+  const db = await openReleasedDatabase(t, format)
   return {db, ...installation(t, await urlOf(db))}
 }
 
@@ -95,7 +95,7 @@ test.serial(
     t.deepEqual(copies(), [copy])
 
     // No earlier release supported MySQL.
-    const old = isMysqlPass ? null : release(t, '27743b3f')
+    const old = isMysqlTestRun ? null : release(t, '27743b3f')
     const back = {DATABASE_URL: await emptyDatabaseUrl()}
     t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
     const restored = openDatabase(back.DATABASE_URL)
@@ -108,7 +108,7 @@ once(
   'if the pre-upgrade backup fails, the upgrade stops and reports the cause, unless --no-copy is passed',
   async (t) => {
     const {db, run, folder, copies} = await oldInstallation(t, 1)
-    await confirmKeys(db, exampleImageKeys, '')
+    await registerOrVerifyKeys(db, exampleEncryptionKeys, '')
     const pending = await pendingMigrations(db)
     const noKey = {SECRET_FILE: join(folder, 'other')}
     t.regex((await run(['migrate'], noKey)).err, /holds other keys.*migrate --no-copy/)

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {screeningCommittee} from '../support/integrity/screening.ts'
-import {appraisalOffice, provinceName, runJobsOrFail} from '../support/performance/appraisals.ts'
+import {setUpAppraisalScreeningCommittee} from '../support/integrity/screening.ts'
+import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../support/performance/appraisals.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 
@@ -29,9 +29,9 @@ async function levels(page: Page, level: string): Promise<Record<string, string>
 test.serial(
   'an appraisal round runs from its announcement to the last signature, with every participant using the browser',
   async (t) => {
-    const office = await appraisalOffice(t)
+    const office = await setUpAppraisalOffice(t)
     const {deps, id} = office
-    const committee = await screeningCommittee(t, office)
+    const committee = await setUpAppraisalScreeningCommittee(t, office)
     const pageOf = ({cookie, url}: Client, viewport = {width: 1280, height: 800}) =>
       house().holding(cookie ?? '', {baseURL: url, viewport})
     const hr = await pageOf(office.hr)

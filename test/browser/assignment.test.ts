@@ -1,5 +1,5 @@
 import test from 'ava'
-import {resolutionTaskInput, resolvedMeeting, treasury} from '../support/committee/assignments.ts'
+import {resolutionTaskInput, setUpMeetingWithResolution, treasury} from '../support/committee/assignments.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -8,7 +8,7 @@ const house = setUpBrowserApp({seed: async () => undefined})
 test.serial(
   'an action item from a resolution reaches its assignee, whose progress report appears on the next agenda',
   async (t) => {
-    const {secretary, contact, item, plan} = await resolvedMeeting(t)
+    const {secretary, contact, item, plan} = await setUpMeetingWithResolution(t)
     const {url} = secretary
     const desk = await house().holding(secretary.cookie ?? '')
     await desk.goto(`${url}${item}`)

@@ -210,24 +210,27 @@ test.serial(
   },
 )
 
-test.serial('a finding by the National Anti-Corruption Commission leads to dismissal without a separate inquiry', async (t) => {
-  const {enter, take, takeOther, fileOf, isFinal} = await office(t)
-  const accused = 'สุภาพร ภูมาสุข'
-  const matter = {title: 'ยักยอกค่าธรรมเนียม', category: 'corruption', what: 'ส่งรายงานการไต่สวนและมติชี้มูล'}
-  await enter({channel: 'nacc', letter: 'ปช 0040/12', ...matter, accused, signed: 'no'})
-  await take('finding-received', {offence: 'corruption', section: 'มาตรา 85 (1)', words: 'รับเงินแล้วไม่นำส่งคลัง'})
-  await take('sent-to-committee', {words: 'เห็นควรลงโทษไล่ออก'})
-  await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ', 'มห 0017/ว 90')
-  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
-  await take('penalty-ordered', {words: 'รับค่าธรรมเนียมแล้วไม่นำส่งคลัง'})
-  const {file, record} = await fileOf(accused)
-  t.regex(file, /พ้นจากราชการ\n/)
-  t.regex(record, /ไล่ออก/)
-  await take('penalty-served', byHand)
-  await take('reported-up')
-  await takeOther('closed')
-  await isFinal()
-})
+test.serial(
+  'a finding by the National Anti-Corruption Commission leads to dismissal without a separate inquiry',
+  async (t) => {
+    const {enter, take, takeOther, fileOf, isFinal} = await office(t)
+    const accused = 'สุภาพร ภูมาสุข'
+    const matter = {title: 'ยักยอกค่าธรรมเนียม', category: 'corruption', what: 'ส่งรายงานการไต่สวนและมติชี้มูล'}
+    await enter({channel: 'nacc', letter: 'ปช 0040/12', ...matter, accused, signed: 'no'})
+    await take('finding-received', {offence: 'corruption', section: 'มาตรา 85 (1)', words: 'รับเงินแล้วไม่นำส่งคลัง'})
+    await take('sent-to-committee', {words: 'เห็นควรลงโทษไล่ออก'})
+    await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ', 'มห 0017/ว 90')
+    await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+    await take('penalty-ordered', {words: 'รับค่าธรรมเนียมแล้วไม่นำส่งคลัง'})
+    const {file, record} = await fileOf(accused)
+    t.regex(file, /พ้นจากราชการ\n/)
+    t.regex(record, /ไล่ออก/)
+    await take('penalty-served', byHand)
+    await take('reported-up')
+    await takeOther('closed')
+    await isFinal()
+  },
+)
 
 test.serial('an anonymous complaint leads to dismissal, and a successful appeal reinstates the official', async (t) => {
   const {as, visitor, deps} = house()

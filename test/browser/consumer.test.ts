@@ -6,7 +6,7 @@ import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {matterPath} from '#modules/damrongtham/matter/matter.ts'
 import {findUnitByName} from '#modules/personnel'
 import {consoleCaller} from '../support/console.ts'
-import {villager} from '../support/damrongtham/centre.ts'
+import {samplePetitioner} from '../support/damrongtham/centre.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {openTab} from './user-actions.ts'
@@ -32,7 +32,7 @@ test.serial(
     const {as, deps, url} = house()
     const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
     const id = await transact(deps, await consoleCaller(deps), async (tx) => {
-      const {matter} = await createMatter(tx, deps, {unitId, ...entry}, {identity: villager})
+      const {matter} = await createMatter(tx, deps, {unitId, ...entry}, {identity: samplePetitioner})
       await matters.change(tx, matter, {state: 'ours'})
       return matter.id
     })

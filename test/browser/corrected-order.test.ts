@@ -3,7 +3,7 @@ import {runJobs} from '#services/jobs'
 import {person} from '../support/people.ts'
 import {recordedOrderInput} from '../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 
@@ -11,7 +11,7 @@ let cookie = ''
 
 const house = setUpBrowserApp({
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     await insertOfficialFromForm(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
     cookie = (await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },

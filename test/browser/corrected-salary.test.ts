@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import {person} from '../support/people.ts'
 import {insertTestLeave} from '../support/personnel/leave.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {fillAndSubmit, followLinkTo} from './typing.ts'
 import {clickMenuEntry, textboxByLabel} from './user-actions.ts'
@@ -18,7 +18,7 @@ let colleagueId = ''
 const house = setUpBrowserApp({
   today: '2027-05-20',
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     const governor = {positionTitle: 'ผู้ว่าราชการจังหวัด (นักปกครอง)', positionType: 'บริหาร', positionLevel: 'สูง'} as const
     await insertTestOfficial(deps, unitId, {firstName: 'วิชัย', ...governor})

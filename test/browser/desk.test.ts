@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {loadPetitioner} from '#modules/damrongtham/matter/matter.store.ts'
 import {sessionCookie} from '#services/accounts'
-import {receiptHash} from '#services/portal'
+import {hashReceiptCode} from '#services/portal'
 import type {Client} from '../support/app.ts'
 import {centreOffice} from '../support/damrongtham/centre.ts'
 import {getSharedBrowser} from './browser.ts'
@@ -139,7 +139,7 @@ test.serial(
     const bars = await deps.db.selectFrom('matterBar').select('post').orderBy('post').execute()
     t.deepEqual(bars, [{post: 'governor'}, {post: 'head-of-office'}])
     const id = all[0]?.id ?? ''
-    t.is((await loadPetitioner(deps.db, id)).receiptHash, receiptHash(deps.keys, code))
+    t.is((await loadPetitioner(deps.db, id)).receiptHash, hashReceiptCode(deps.keys, code))
     t.like((await head.getJson(`/damrongtham/matters/${id}`)).json().files, [{name: 'ฝาย.pdf'}])
     t.notRegex(await leftOn(page), /ฝาย|คำพัน|ไฟฟ้า/)
     t.deepEqual(faults, [])

@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Client} from '../support/app.ts'
-import {appraisedOffice, teamworkCompetency} from '../support/development/development.ts'
+import {setUpOfficeWithReviewedAppraisal, teamworkCompetency} from '../support/development/development.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial('an official and their superior agree on a development plan based on an appraisal', async (t) => {
-  const office = await appraisedOffice(t)
+  const office = await setUpOfficeWithReviewedAppraisal(t)
   await office.tell()
   const pageOf = ({cookie, url}: Client, width: number) =>
     house().holding(cookie ?? '', {baseURL: url, viewport: {width, height: 800}})

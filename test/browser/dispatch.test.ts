@@ -5,7 +5,7 @@ import {briefingSections} from '#services/briefing/briefing.ts'
 import type {Client} from '../support/app.ts'
 import {meetingCalledForToday} from '../support/committee/meetings.ts'
 import {person} from '../support/people.ts'
-import {setConfirmedEmail, withMail} from '../support/services/smtp.ts'
+import {setConfirmedEmail, startTestMailServer} from '../support/services/smtp.ts'
 import {getSharedBrowser} from './browser.ts'
 
 async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
@@ -19,7 +19,7 @@ test.serial(
   'the secretary emails a meeting notice and learns of a rejected address; a full Monday briefing prints on one sheet',
   async (t) => {
     const {deps, secretary, meeting, members, unitId} = await meetingCalledForToday(t, {there: 0})
-    const smtp = await withMail(t, deps)
+    const smtp = await startTestMailServer(t, deps)
     smtp.refuse.set('typo@example.go.th', 550)
     await setConfirmedEmail(deps, members[0]?.accountId ?? '', 'chair@example.go.th')
     const page = await pageOf(t, secretary)

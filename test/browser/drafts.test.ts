@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {createPasswordAccount, password} from '../services/accounts/office.ts'
+import {createPasswordAccount, testAccountPassword} from '../services/accounts/office.ts'
 import {meetingCalledForToday, postAcceptedForm} from '../support/committee/meetings.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -23,7 +23,7 @@ async function secretaryAt(t: ExecutionContext, path: (urls: {meeting: string; i
 
 async function signIn(page: Page, name = 'somsri') {
   await page.getByLabel('ชื่อผู้ใช้').fill(name)
-  await page.getByLabel('รหัสผ่าน', {exact: true}).fill(password)
+  await page.getByLabel('รหัสผ่าน', {exact: true}).fill(testAccountPassword)
   await page.getByRole('button', {name: 'เข้าสู่ระบบ'}).click()
 }
 

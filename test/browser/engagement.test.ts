@@ -1,5 +1,5 @@
 import test from 'ava'
-import {engagementOffice, engagementWalkStages} from '../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice} from '../support/audit/engagement-walk.ts'
 import {markUnseenElements} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -25,7 +25,7 @@ test.serial(
         `${state} ${address}`,
       )
     }
-    for (const {state, come} of engagementWalkStages) {
+    for (const {state, come} of engagementLifecycleStages) {
       await come(t, office)
       await look(chief, engagement, state)
       if (!made.finding) continue

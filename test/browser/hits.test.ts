@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../support/audit/analysis.ts'
 import {htmlProblems} from '../support/html.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
@@ -21,7 +21,7 @@ const doubles = ['A1', 'A1', 'B1', 'B2', 'C1', 'C2'].map((reference, at) => ({
 
 test('on a ledger’s test results, an auditor can draft a finding, explain flagged payments, update the working paper and revoke an explanation', async (t) => {
   const rows = [...ordinary, ...doubles].map((row, at) => ({...row, number: `PV-${at + 1}`}))
-  const {deps, auditor, address} = await ledgerInFieldwork(t, 'payments', rows)
+  const {deps, auditor, address} = await setUpEngagementWithLedger(t, 'payments', rows)
   await auditor.client.post(`${address}/tests`)
   await runJobs(deps)
   const {url} = auditor.client

@@ -7,7 +7,7 @@ import type {Day} from '#thai'
 import {readWordXml} from '../support/formats/word.ts'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 import {mainHeading, openTab, xlsxMimeType} from './user-actions.ts'
@@ -24,7 +24,7 @@ const ids: Record<string, string> = {}
  */
 const house = setUpBrowserApp({
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     const province = named('จังหวัดมุกดาหาร').id
     const unit = named(treasury).id
     ids.treasury = unit

@@ -2,7 +2,12 @@ import {fileURLToPath} from 'node:url'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {startJobs} from '#services/jobs'
-import {applyTableLayouts, formFile, readCleanTable, writeThirdPartyWorkbook} from '../support/formats/table-forms.ts'
+import {
+  applyTableLayouts,
+  readCleanTable,
+  readSampleSpreadsheet,
+  writeThirdPartyWorkbook,
+} from '../support/formats/table-forms.ts'
 import {htmlProblems} from '../support/html.ts'
 import {person as account} from '../support/people.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
@@ -101,7 +106,7 @@ test.serial('an import can be undone as long as no one has changed its rows', as
 test.serial(
   'HR imports a workbook with non-standard headings and values by answering two mapping questions, and closing the page loses no answer',
   async (t) => {
-    const {headings, rows} = await readCleanTable(formFile('07-levels-abbreviated.xlsx'))
+    const {headings, rows} = await readCleanTable(readSampleSpreadsheet('07-levels-abbreviated.xlsx'))
     const kept = {
       headings: headings.map((each) => ({หน่วยงาน: 'สังกัด', เงินเดือน: 'รับจริง'})[each] ?? each),
       rows: rows.map((cells) => cells.map((cell) => (cell === 'สำนักงานคลังจังหวัดมุกดาหาร' ? 'คลังฯ มห.' : cell))),

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {findHorizontalOverflow} from './checks.ts'
 import {phoneScreen} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -10,7 +10,7 @@ import {textboxByLabel} from './user-actions.ts'
 let cookies = {official: '', head: ''}
 const house = setUpBrowserApp({
   async seed(deps) {
-    const unitId = (await seededUnits(deps)).named('สำนักงานคลังจังหวัดมุกดาหาร').id
+    const unitId = (await seedTestUnits(deps)).named('สำนักงานคลังจังหวัดมุกดาหาร').id
     cookies = {
       official: (await person(deps, {officialId: await insertTestOfficial(deps, unitId)})).cookie,
       head: (await person(deps, {roles: ['unit-head'], unitId, name: 'นางคลัง จังหวัด'})).cookie,

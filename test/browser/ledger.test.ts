@@ -2,7 +2,7 @@ import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {startJobs} from '#services/jobs'
 import {formatBaht} from '#thai'
-import {plantedLedger, unreadableAmountText} from '../support/audit/planted-ledger.ts'
+import {generateLedgerWithAnomalies, unreadableAmountText} from '../support/audit/planted-ledger.ts'
 import {htmlProblems} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -12,7 +12,7 @@ const house = setUpBrowserApp()
 
 test('an auditor imports 20,000 payments, each ledger test finds the errors planted for it, and a flagged item becomes a finding', async (t) => {
   const {as, deps} = house()
-  const {rows, planted} = plantedLedger()
+  const {rows, planted} = generateLedgerWithAnomalies()
   const workbook = await writeWorkbook({
     sheet: 'จ่าย',
     headings: ['เลขที่เอกสาร', 'วันที่', 'วันครบกำหนด', 'ชื่อผู้ขาย', 'เลขที่ใบแจ้งหนี้', 'รายการ', 'จำนวนเงิน'],

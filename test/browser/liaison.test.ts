@@ -2,13 +2,13 @@ import test from 'ava'
 import {person} from '../support/people.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../support/personnel/personnel-file.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 
 let cookie = ''
 const house = setUpBrowserApp({
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     await insertOfficialFromForm(deps, 1, named(treasuryOfficeName).id)
     cookie = (await person(deps, {roles: ['hr-officer'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },

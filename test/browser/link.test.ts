@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {sessionCookie} from '#services/accounts'
 import type {Client} from '../support/app.ts'
-import {linkOffice} from '../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../support/damrongtham/links.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {getSharedBrowser} from './browser.ts'
 import {openTab} from './user-actions.ts'
@@ -17,7 +17,7 @@ async function send(page: Page, leadsTo = /links\/\w{26}$/) {
 test.serial(
   'on phones, a district office sends back a petition that was wrongly referred to it, and the correct agency then answers the petition',
   async (t) => {
-    const {officer, contact, as, land, night, linkAt, sorted} = await linkOffice(t)
+    const {officer, contact, as, land, night, linkAt, sorted} = await setUpReferralOffice(t)
     async function phoneOf({url, cookie}: Client) {
       const viewport = {width: 375, height: 800}
       const context = await (await getSharedBrowser()).newContext({baseURL: url, locale: 'th-TH', viewport})

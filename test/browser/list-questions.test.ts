@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Locator, Page} from 'playwright-core'
-import {arrangedLists} from '../support/arranged-lists.ts'
+import {sortableListCases} from '../support/arranged-lists.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()
 const viewport = {width: 1366, height: 768}
 
 test.serial('every main list shows five whole rows, or all its rows, on the first screen of a laptop', async (t) => {
-  const mainLists = arrangedLists.filter(({isMain}) => isMain)
+  const mainLists = sortableListCases.filter(({isMain}) => isMain)
   for (const [account, lists] of Map.groupBy(mainLists, (list) => list.account)) {
     const page = await house().as(account, {viewport})
     for (const {path} of lists) {
@@ -57,13 +57,16 @@ test.serial('HR finds the vacant posts by level within five clicks', async (t) =
   for (const row of await (await openFirstCount(t, page)).allInnerTexts()) t.regex(row, /ว่าง/)
 })
 
-test.serial('within five clicks, a secretary gets each agency’s number of overdue action items from committee resolutions', async (t) => {
-  const page = await ask(t, 'secretary', '/meetings', (main) =>
-    ['ทะเบียนมติ', 'งานตามมติ', 'งานเกินกำหนด แยกตามหน่วยงาน'].map((name) => linkNamed(main, name)),
-  )
-  t.is((await countHeadings(page))[0], 'หน่วยงานหรือผู้รับผิดชอบ')
-  for (const row of await (await openFirstCount(t, page)).allInnerTexts()) t.regex(row, /เกินกำหนด/)
-})
+test.serial(
+  'within five clicks, a secretary gets each agency’s number of overdue action items from committee resolutions',
+  async (t) => {
+    const page = await ask(t, 'secretary', '/meetings', (main) =>
+      ['ทะเบียนมติ', 'งานตามมติ', 'งานเกินกำหนด แยกตามหน่วยงาน'].map((name) => linkNamed(main, name)),
+    )
+    t.is((await countHeadings(page))[0], 'หน่วยงานหรือผู้รับผิดชอบ')
+    for (const row of await (await openFirstCount(t, page)).allInnerTexts()) t.regex(row, /เกินกำหนด/)
+  },
+)
 
 test.serial('an auditor finds the open findings and the money owed by agency within five clicks', async (t) => {
   const page = await ask(t, 'chief-auditor', '/audit/findings', (main) => {

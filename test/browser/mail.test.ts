@@ -1,7 +1,7 @@
 import test from 'ava'
 import {seedProvince} from '#example/province.ts'
 import {findOpenAccountId} from '#services/accounts'
-import {withMail} from '../support/services/smtp.ts'
+import {startTestMailServer} from '../support/services/smtp.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {clickMenuEntry} from './user-actions.ts'
@@ -13,7 +13,7 @@ test.serial(
   'an official confirms the email address from their personnel file through a link that requires sign-in',
   async (t) => {
     const {deps, url} = house()
-    const smtp = await withMail(t, deps, url)
+    const smtp = await startTestMailServer(t, deps, url)
     const his = deps.db.selectFrom('account').select('officialId')
     const id = his.where('id', '=', await findOpenAccountId(deps.db, 'official'))
     await deps.db.updateTable('official').set({email: 'Somchai@example.go.th'}).where('id', 'in', id).execute()
@@ -36,7 +36,7 @@ test.serial(
 
 test.serial('the administrator sends a test email and sees that the mail server accepted it', async (t) => {
   const {deps, url} = house()
-  const smtp = await withMail(t, deps, url)
+  const smtp = await startTestMailServer(t, deps, url)
   const page = await house().as('admin', {viewport})
   await page.goto('/')
   await clickMenuEntry(page, '/health/mail')

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {engagementWithMatrix} from '../support/audit/matrices.ts'
+import {setUpEngagementWithRiskMatrix} from '../support/audit/matrices.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -8,7 +8,7 @@ const house = setUpBrowserApp({seed: async () => undefined})
 test.serial(
   'an auditor fills the risk and control matrix from the library and tests a control, and the control gap appears in the report',
   async (t) => {
-    const {aide, address, approve, bring} = await engagementWithMatrix(t)
+    const {aide, address, approve, bring} = await setUpEngagementWithRiskMatrix(t)
     const page = await house().holding(aide.cookie)
     const follow = (name: string | RegExp) => page.locator('main').getByRole('link', {name}).first().click()
     const press = (name: string) => page.getByRole('button', {name, exact: true}).click()

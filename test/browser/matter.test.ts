@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {sessionCookie} from '#services/accounts'
 import type {Client} from '../support/app.ts'
-import {linkOffice} from '../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../support/damrongtham/links.ts'
 import {findSecretsInPages, snapshotAllPages} from '../support/traces.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findHorizontalOverflow} from './checks.ts'
@@ -44,7 +44,7 @@ async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
  * Provincial Office.
  */
 async function sentOn(t: ExecutionContext, what: string) {
-  const office = await linkOffice(t)
+  const office = await setUpReferralOffice(t)
   const centre = await phoneOf(t, office.officer)
   const chief = await phoneOf(t, office.chief)
   await centre.page.goto('/damrongtham/matters/new')

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../support/committee/meetings.ts'
-import {comingMeeting} from '../support/committee/member-acts.ts'
+import {setUpUpcomingMeeting} from '../support/committee/member-acts.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -33,7 +33,7 @@ async function see(page: Page, text: string): Promise<void> {
 test.serial(
   'on a phone a committee member submits a question, declares an interest and proposes an agenda item',
   async (t) => {
-    const {secretary, mali, meeting, item} = await comingMeeting(t)
+    const {secretary, mali, meeting, item} = await setUpUpcomingMeeting(t)
     const member = await pageOf(mali.client, item, phone)
     await follow(member, 'ซักถามล่วงหน้า')
     await member.getByLabel('ข้อซักถาม').fill('ใช้งบประมาณจากที่ใด')
@@ -86,7 +86,7 @@ test.serial(
 test.serial(
   'on a small phone the proposal of an item is on the first screen, below a top bar of one row',
   async (t) => {
-    const {secretary, mali, meeting} = await comingMeeting(t)
+    const {secretary, mali, meeting} = await setUpUpcomingMeeting(t)
     const title =
       'การพิจารณาให้ความเห็นชอบหลักเกณฑ์และวิธีการประเมินผลการปฏิบัติราชการของข้าราชการพลเรือนสามัญ รอบที่ 1 ประจำปีงบประมาณ พ.ศ. 2570'
     const proposal = 'เห็นชอบหลักเกณฑ์และวิธีการประเมินตามที่ฝ่ายเลขานุการเสนอ และให้แจ้งส่วนราชการถือปฏิบัติ'

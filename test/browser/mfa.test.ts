@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {htmlProblems} from '../support/html.ts'
-import {generateTotpCode, password, personWithPassword} from '../support/services/mfa.ts'
+import {createUserWithPassword, generateTotpCode, password} from '../support/services/mfa.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {mainHeading, signIn, signOut} from './user-actions.ts'
@@ -25,14 +25,14 @@ test.serial(
   'when a second factor is required, an auditor sets up an authenticator app and signs in with its code and with a recovery code',
   async (t) => {
     const {deps, holding, visitor} = house()
-    const admin = await holding((await personWithPassword(deps, ['administrator'])).cookie)
+    const admin = await holding((await createUserWithPassword(deps, ['administrator'])).cookie)
     await admin.goto('/settings/factor.roles')
     await admin.getByLabel('ผู้ตรวจสอบภายใน', {exact: true}).check()
     await admin.locator('#f-reason').fill('นโยบายความมั่นคงปลอดภัย')
     await admin.locator('.form-actions button').click()
     await admin.locator('.flash').waitFor()
 
-    const {accountName, accountId} = await personWithPassword(deps, ['auditor'])
+    const {accountName, accountId} = await createUserWithPassword(deps, ['auditor'])
     const page = await visitor({viewport: {width: 375, height: 700}})
     await page.goto('/account/password')
     await signIn(page, accountName, password)
@@ -71,7 +71,7 @@ test.serial(
 test.serial(
   'a user adds a passkey and signs in with it, and the passkey’s response is valid for one session only',
   async (t) => {
-    const {accountName} = await personWithPassword(house().deps)
+    const {accountName} = await createUserWithPassword(house().deps)
     const page = await house().visitor({baseURL: named(), refusals: 'expected'})
     const browser = await page.context().newCDPSession(page)
     await browser.send('WebAuthn.enable')

@@ -2,17 +2,17 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {anyTable, type TableName} from '#core'
+import {asUntypedDatabase, type TableName} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
-import {shippedUnits} from '#modules/personnel'
+import {exampleUnitsCsvUrl} from '#modules/personnel'
 import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
 import {optionalModules} from '#services/settings'
-import {approvedOnPaper} from '../support/audit/audit-paper.ts'
+import {paperApprovalInput} from '../support/audit/audit-paper.ts'
 import {
   earlierFindingCsvLines,
-  fieldworkFromPaperInput,
-  findingHeadings,
+  findingImportCsvHeader,
+  pastFieldworkStartInput,
   planItemCsvLines,
 } from '../support/moving-in/audit.ts'
 import {membersTable} from '../support/moving-in/committee.ts'
@@ -98,7 +98,7 @@ async function setUp(): Promise<Page> {
   await send(admin, {code: (await firstRunCode(house().deps)) ?? '', accountName: 'admin', name: 'ผู้ดูแล', ...password})
   const {modules: _, ...start} = yasothonSetupInput
   await send(await open(admin, '/', '/start'), {...start, recordsBegin: '25/1/2570'})
-  const units = readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,')
+  const units = readFileSync(exampleUnitsCsvUrl, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,')
   await followLink(await open(admin, '/', '/start/units'), '/personnel/units/import')
   await send(admin, {}, table(units))
   return admin
@@ -166,7 +166,7 @@ async function importOfficials(hr: Page): Promise<void> {
 async function enterAudits(auditor: Page) {
   const plan = await send(await open(auditor, '/audit/plans', '/audit/plans/new'), {year: '2570'})
   await send(await open(auditor, plan, '/import'), {}, table(...planItemCsvLines(agency)))
-  const {signer: _, ...paper} = approvedOnPaper
+  const {signer: _, ...paper} = paperApprovalInput
   const approval = {...paper, riskAssessedOn: '20/8/2569'}
   await send(await open(auditor, plan, '/from-paper'), approval, scan)
   await auditor.goto('/audit/engagements')
@@ -174,13 +174,13 @@ async function enterAudits(auditor: Page) {
   await followLinkTo(auditor, '/from-paper')
   const engagement = await send(
     auditor,
-    {...fieldworkFromPaperInput, leadId: 'นายเที่ยง ตรวจดี', signer: 'นายเที่ยง ตรวจดี'},
+    {...pastFieldworkStartInput, leadId: 'นายเที่ยง ตรวจดี', signer: 'นายเที่ยง ตรวจดี'},
     scan,
   )
   await send(
     await open(auditor, '/audit/findings', '/import'),
     {},
-    table(findingHeadings, ...earlierFindingCsvLines(agency)),
+    table(findingImportCsvHeader, ...earlierFindingCsvLines(agency)),
   )
   return engagement
 }
@@ -412,7 +412,7 @@ test.serial(
   async (t) => {
     const {deps} = house()
     const rowsOf = (table: TableName) =>
-      anyTable(deps.db)
+      asUntypedDatabase(deps.db)
         .selectFrom(table as 'any')
         .selectAll()
         .orderBy('id')

@@ -1,19 +1,19 @@
 import test from 'ava'
 import {hashPassword} from '#services/accounts/password/password.ts'
 import {postAccepted} from '../support/audit/audit-plans.ts'
-import {auditedAgency} from '../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../support/audit/follow-up.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
-import {testEmailAddress, withNotices} from '../support/services/notices.ts'
+import {enableTestEmailNotifications, testEmailAddress} from '../support/services/notices.ts'
 import {getSharedBrowser} from './browser.ts'
 
 test.serial(
   'an auditee is emailed about a document request, follows the link, signs in and answers the request',
   async (t) => {
-    const {deps, auditor, contact, address: path} = await auditedAgency(t)
+    const {deps, auditor, contact, address: path} = await setUpAuditedAgency(t)
     const password = 'ม้าสีหมอก ข้ามโขง 2570 x'
     const known = {accountName: 'contact', passwordHash: await hashPassword(password)}
     await deps.db.updateTable('account').set(known).where('id', '=', contact.accountId).execute()
-    const {soon} = await withNotices(t, deps, contact.client.url)
+    const {soon} = await enableTestEmailNotifications(t, deps, contact.client.url)
     await postAccepted(t, auditor, `${path}/requests`, {what: 'ทะเบียนคุมเงิน', askedOn: '15/1/2570', dueOn: '29/1/2570'})
     const mail = (await soon()).find(({rcpt}) => rcpt === testEmailAddress(contact.accountId))
     t.is(mail?.subject, 'มุกดา: ส่งเอกสารให้ผู้ตรวจสอบภายใน · วันที่ 29 ม.ค. 2570')

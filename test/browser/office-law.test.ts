@@ -6,7 +6,7 @@ import {runJobs} from '#services/jobs'
 import {changeOfficial, depsWithToday} from '../modules/compliance/support.ts'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
 import {openActionsMenu, textboxByLabel} from './user-actions.ts'
@@ -16,7 +16,7 @@ let cookies = {head: '', officer: '', governor: ''}
 const house = setUpBrowserApp({
   today: '2027-01-15',
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     const office = named('สำนักงานคลังจังหวัดมุกดาหาร').id
     const absent = await insertTestOfficial(deps, office, {firstName: 'หายไป'})
@@ -37,31 +37,34 @@ const house = setUpBrowserApp({
 const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', {name}).first().click()
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
 
-test.serial('a rule violation that is predicted for the next 90 days is assigned to an officer, who prevents it', async (t) => {
-  const governor = await house().holding(cookies.governor)
-  await governor.goto('/overview')
-  await follow(governor, '90 วันข้างหน้า จะมีเรื่องที่ไม่เป็นไปตามเกณฑ์ 2 รายการ')
-  const row = governor.locator('#breaches tr', {hasText: 'นายทดลอง'})
-  t.regex(await row.innerText(), /2 ก.พ. 2570[\s\S]*ยังไม่มอบหมาย/)
-  await follow(governor, 'นายทดลอง')
-  await follow(governor, 'มอบหมายผู้รับผิดชอบ')
-  await governor.locator('[name=assigneeId]').selectOption({label: 'นางสาวสุดา ใจดี'})
-  await press(governor, 'บันทึกการมอบหมาย')
-  await governor.goto('/compliance/forecast?q=สุดา')
-  t.regex(await row.innerText(), /นางสาวสุดา ใจดี/)
+test.serial(
+  'a rule violation that is predicted for the next 90 days is assigned to an officer, who prevents it',
+  async (t) => {
+    const governor = await house().holding(cookies.governor)
+    await governor.goto('/overview')
+    await follow(governor, '90 วันข้างหน้า จะมีเรื่องที่ไม่เป็นไปตามเกณฑ์ 2 รายการ')
+    const row = governor.locator('#breaches tr', {hasText: 'นายทดลอง'})
+    t.regex(await row.innerText(), /2 ก.พ. 2570[\s\S]*ยังไม่มอบหมาย/)
+    await follow(governor, 'นายทดลอง')
+    await follow(governor, 'มอบหมายผู้รับผิดชอบ')
+    await governor.locator('[name=assigneeId]').selectOption({label: 'นางสาวสุดา ใจดี'})
+    await press(governor, 'บันทึกการมอบหมาย')
+    await governor.goto('/compliance/forecast?q=สุดา')
+    t.regex(await row.innerText(), /นางสาวสุดา ใจดี/)
 
-  const officer = await house().holding(cookies.officer)
-  await officer.goto('/')
-  await follow(officer, 'ตามที่ได้รับมอบหมาย')
-  await follow(officer, 'แก้ไขที่นี่')
-  await textboxByLabel(officer, 'วันที่ประเมิน').fill('15/1/2570')
-  await press(officer, 'บันทึกการประเมิน')
-  await runJobs(house().deps)
-  await governor.goto('/compliance/forecast')
-  t.is(await row.count(), 0)
-  await officer.goto('/')
-  t.is(await officer.getByText('ตามที่ได้รับมอบหมาย').count(), 0)
-})
+    const officer = await house().holding(cookies.officer)
+    await officer.goto('/')
+    await follow(officer, 'ตามที่ได้รับมอบหมาย')
+    await follow(officer, 'แก้ไขที่นี่')
+    await textboxByLabel(officer, 'วันที่ประเมิน').fill('15/1/2570')
+    await press(officer, 'บันทึกการประเมิน')
+    await runJobs(house().deps)
+    await governor.goto('/compliance/forecast')
+    t.is(await row.count(), 0)
+    await officer.goto('/')
+    t.is(await officer.getByText('ตามที่ได้รับมอบหมาย').count(), 0)
+  },
+)
 
 test.serial(
   'a change to a rule’s parameter is previewed, approved and applied from its start date, leaving earlier results unchanged',

@@ -1,10 +1,10 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {findRootUnitId} from '#modules/compliance'
-import {shippedUnits} from '#modules/personnel'
+import {exampleUnitsCsvUrl} from '#modules/personnel'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -54,7 +54,7 @@ test.serial(
   'one form creates printable account invitations for all staff of an office, and HR confirms the unit heads’ roles by citing a signed order',
   async (t) => {
     const {deps, holding} = house()
-    const {named} = await seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))
+    const {named} = await seedTestUnits(deps, readFileSync(exampleUnitsCsvUrl, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))
     const unitId = named('สำนักงานคลังจังหวัดยโสธร').id
     await insertTestOfficial(deps, unitId, {firstName: 'สมศรี', positionType: 'อำนวยการ', positionTitle: 'คลังจังหวัด'})
     await insertTestOfficial(deps, unitId, {firstName: 'สมปอง'})

@@ -3,14 +3,14 @@ import type {Page} from 'playwright-core'
 import {readWordPart} from '../support/formats/word.ts'
 import {person} from '../support/people.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {mainHeading, textboxByLabel} from './user-actions.ts'
 
 let cookies = {owner: '', hr: ''}
 const house = setUpBrowserApp({
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     const official = await insertOfficialFromForm(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
     const unitId = named('จังหวัดมุกดาหาร').id
     await person(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})

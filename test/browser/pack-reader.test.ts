@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {attachItemEnclosures, meetingWithPack} from '../support/committee/packs.ts'
+import {attachItemEnclosures, setUpMeetingWithEnclosures} from '../support/committee/packs.ts'
 import {lastPathSegment, setPackPageLabels} from '../support/committee/page-labels.ts'
 import {buildPdfUpload} from '../support/formats/pdf.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
@@ -25,7 +25,7 @@ test.serial(
   'on a phone, jumping to a page of the meeting pack keeps that page in view and loads only nearby pages',
   async (t) => {
     t.timeout(180_000)
-    const {deps, secretary, member, meeting, last} = await meetingWithPack(t)
+    const {deps, secretary, member, meeting, last} = await setUpMeetingWithEnclosures(t)
     const pictures = Array.from({length: 12}, (_, at) => ({
       field: 'files',
       name: `ภาพ ${at + 1}.png`,

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
-import {runnerOnDate} from '#example/acting.ts'
-import {signedSlip} from '#example/audit/planning.ts'
+import {createBackdatedRunner} from '#example/acting.ts'
+import {signedApprovalSlipPdf} from '#example/audit/planning.ts'
 import {findUnitByName} from '#modules/personnel'
 import {findOpenAccountId} from '#services/accounts'
 import {runJobs} from '#services/jobs'
@@ -159,7 +159,7 @@ test.serial(
 
 /** Records a delegation order that lets the deputy governor sign annual audit plans. */
 async function delegate(deps: Deps): Promise<void> {
-  const act = runnerOnDate(deps, deps.clock.today())
+  const act = createBackdatedRunner(deps, deps.clock.today())
   const accountId = (await findOpenAccountId(deps.db, 'deputy-governor')) ?? ''
   const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const mandate = await act('front-office', (tx, then) =>
@@ -199,7 +199,7 @@ test.serial(
     await link(office, 'แนบภาพสแกน').click()
     await office
       .locator('input[type=file]')
-      .setInputFiles({name: 'slip.pdf', mimeType: 'application/pdf', buffer: signedSlip})
+      .setInputFiles({name: 'slip.pdf', mimeType: 'application/pdf', buffer: signedApprovalSlipPdf})
     await button(office, 'แนบภาพสแกน').click()
     await office.getByText('แนบภาพสแกนแล้ว').waitFor()
 

@@ -7,14 +7,14 @@ import {
 } from '#modules/personnel/position/position-import.ts'
 import {startJobs} from '#services/jobs'
 import {person as account} from '../support/people.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {xlsxMimeType} from './user-actions.ts'
 
 let cookie = ''
 const house = setUpBrowserApp({
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     cookie = (await account(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie
   },

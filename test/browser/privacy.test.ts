@@ -2,14 +2,14 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {clickMenuEntry, openTab, textboxByLabel} from './user-actions.ts'
 
 let cookies = {owner: '', officer: ''}
 const house = setUpBrowserApp({
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     const officialId = await insertTestOfficial(deps, named('สำนักงานคลังจังหวัดมุกดาหาร').id, {})
     cookies = {

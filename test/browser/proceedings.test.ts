@@ -1,6 +1,6 @@
 import test from 'ava'
 import {agendaItemInput} from '../support/committee/meetings.ts'
-import {meetingTypedLater, proceedingsRowInput} from '../support/committee/proceedings.ts'
+import {proceedingsRowInput, setUpUnrecordedPastMeeting} from '../support/committee/proceedings.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -10,7 +10,7 @@ for (const width of [1366, 375])
   test.serial(
     `at ${width} pixels, typed meeting proceedings survive closing the tab and appear in the minutes`,
     async (t) => {
-      const {secretary, meeting, minutes} = await meetingTypedLater(t, [
+      const {secretary, meeting, minutes} = await setUpUnrecordedPastMeeting(t, [
         agendaItemInput(),
         agendaItemInput({title: 'เรื่องที่สอง'}),
       ])
@@ -46,7 +46,7 @@ for (const width of [1366, 375])
   )
 
 test.serial('a form that is saved after confirming a warning leaves no draft in the browser', async (t) => {
-  const {secretary, meeting, items, plain, record} = await meetingTypedLater(t)
+  const {secretary, meeting, items, plain, record} = await setUpUnrecordedPastMeeting(t)
   await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'resolved'})})
   const page = await house().holding(secretary.cookie ?? '', {refusals: 'expected'})
   const drafts = () => page.evaluate('Object.keys(sessionStorage).filter((key) => key.startsWith("draft "))')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {egpHeadings2568, egpRow} from '../support/audit/procurement.ts'
+import {buildProcurementExportRow, egpHeadings2568} from '../support/audit/procurement.ts'
 import {createEngagementInState} from '../support/audit/working-papers.ts'
 import {person} from '../support/people.ts'
 import {insertExampleUnits} from '../support/personnel/province.ts'
@@ -47,7 +47,7 @@ test('an unedited e-GP file is imported, a split purchase becomes a finding, and
 
   await page.goto(`/audit/engagements/${engagement}/ledgers/new`)
   await textboxByLabel(page, 'ชื่อชุดข้อมูล').fill('สัญญาจาก e-GP')
-  const buffer = Buffer.from([egpHeadings2568, ...contracts.map(egpRow)].join('\r\n'))
+  const buffer = Buffer.from([egpHeadings2568, ...contracts.map(buildProcurementExportRow)].join('\r\n'))
   await page.locator('input[type=file]').setInputFiles({name: 'egp.csv', mimeType: 'text/csv', buffer})
   await press('อัปโหลดไฟล์')
   await jobDone()

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {runnerOnDate} from '#example/acting.ts'
-import {auditUnits} from '#modules/audit'
+import {createBackdatedRunner} from '#example/acting.ts'
+import {listOpenAuditUnits} from '#modules/audit'
 import {copyUniverseFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
 import {insertManyAuditables} from '../support/audit/auditables.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
@@ -10,7 +10,7 @@ import {setUpBrowserApp} from './support.ts'
 const house = setUpBrowserApp()
 const grid = '/audit/risk/grid?year=2571'
 
-const unit = async () => (await auditUnits(house().deps.db))[0]?.id ?? ''
+const unit = async () => (await listOpenAuditUnits(house().deps.db))[0]?.id ?? ''
 const saved = (page: Page, count: number) =>
   page
     .locator('[data-state="saved"]')
@@ -26,7 +26,7 @@ test.serial(
   async (t) => {
     const {as, deps} = house()
     const unitId = await unit()
-    await runnerOnDate(deps, deps.clock.today())('auditor', (tx) => copyUniverseFromLastYear(tx, unitId, 2571))
+    await createBackdatedRunner(deps, deps.clock.today())('auditor', (tx) => copyUniverseFromLastYear(tx, unitId, 2571))
     await insertManyAuditables(deps, unitId, 1, () => ({}))
     const chief = await as('chief-auditor')
     const auditor = await as('auditor')

@@ -3,7 +3,7 @@ import {runJobs} from '#services/jobs'
 import {person} from '../support/people.ts'
 import {insertTestLeave} from '../support/personnel/leave.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {phoneScreen} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -15,7 +15,7 @@ let cookies = {official: '', hr: '', governor: ''}
 const house = setUpBrowserApp({
   today: '2027-05-20',
   async seed(deps) {
-    const {named} = await seededUnits(deps)
+    const {named} = await seedTestUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     const officialId = await insertTestOfficial(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
     await insertTestLeave(deps, officialId, ['sick', '2027-03-29', '2027-04-02'])

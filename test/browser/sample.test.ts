@@ -1,5 +1,5 @@
 import test from 'ava'
-import {ledgerInFieldwork} from '../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../support/audit/analysis.ts'
 import {samplePayments, tickSheetSetupInput} from '../support/audit/tick-sheets.ts'
 import {htmlProblems} from '../support/html.ts'
 import {getSharedBrowser} from './browser.ts'
@@ -9,7 +9,7 @@ import {phoneScreen} from './screen-checks.ts'
 import {mainHeading, textboxByLabel} from './user-actions.ts'
 
 test('an audit sample is planned, drawn and tested on a phone, and its conclusion goes into a working paper and a finding', async (t) => {
-  const {auditor, address} = await ledgerInFieldwork(t, 'payments', samplePayments)
+  const {auditor, address} = await setUpEngagementWithLedger(t, 'payments', samplePayments)
   const {url} = auditor.client
   const context = await (await getSharedBrowser()).newContext({
     baseURL: url,

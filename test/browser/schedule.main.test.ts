@@ -4,10 +4,10 @@ import {translator} from '#core'
 import {postAccepted, readPageJson} from '../support/audit/audit-plans.ts'
 import {
   acceptScheduleInput,
-  engagementToSchedule,
   schedule2571Path,
   scheduleProposal2571Path,
-  yearToSchedule,
+  setUpUnscheduledAuditPlan,
+  setUpUnscheduledEngagement,
 } from '../support/audit/schedule.ts'
 import {desktopScreen, findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -34,7 +34,7 @@ async function sheetsOf(page: Page) {
 test.serial(
   'a year’s audits are scheduled from the automatic proposal, and rescheduled after an auditor’s sick leave',
   async (t) => {
-    const {deps, chief, auditors} = await yearToSchedule(t, {items: 9, auditors: 3})
+    const {deps, chief, auditors} = await setUpUnscheduledAuditPlan(t, {items: 9, auditors: 3})
     const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
     const page = await house().holding(chief.cookie, desktopScreen)
     await page.goto(chief.client.url + schedule2571Path)
@@ -94,7 +94,7 @@ test.serial(
  * 5th.
  */
 async function chartOfNovember(t: ExecutionContext) {
-  const office = await engagementToSchedule(t)
+  const office = await setUpUnscheduledEngagement(t)
   const {deps, chief, place, head} = office
   await place(head, {fromDay: '1/11/2570', toDay: '5/11/2570', personDays: '5'})
   const page = await house().holding(chief.cookie, {refusals: 'expected'})
@@ -227,7 +227,7 @@ test.serial('moving a slot that another user has changed shows a conflict error 
 })
 
 test.serial('without scripts the button in an auditor’s row opens the form with that auditor ticked', async (t) => {
-  const {chief, other} = await engagementToSchedule(t)
+  const {chief, other} = await setUpUnscheduledEngagement(t)
   const page = await house().holding(chief.cookie, {scripts: 'aborted'})
   await page.goto(chief.client.url + schedule2571Path)
   t.false(await page.locator('[data-undo]').isVisible())
@@ -236,7 +236,7 @@ test.serial('without scripts the button in an auditor’s row opens the form wit
 })
 
 test.serial('the scheduling form finds the first period in which the whole team is free', async (t) => {
-  const {chief, head, place} = await engagementToSchedule(t)
+  const {chief, head, place} = await setUpUnscheduledEngagement(t)
   await place(head, {fromDay: '1/11/2570', toDay: '12/11/2570', personDays: '10'})
   const page = await house().holding(chief.cookie)
   await page.goto(chief.client.url + schedule2571Path)
@@ -250,7 +250,7 @@ test.serial('the scheduling form finds the first period in which the whole team 
 })
 
 test.serial('a schedule of 60 audits and 12 auditors prints on one A4 page without overlapping labels', async (t) => {
-  const {chief} = await yearToSchedule(t, {items: 60, auditors: 12})
+  const {chief} = await setUpUnscheduledAuditPlan(t, {items: 60, auditors: 12})
   await postAccepted(
     t,
     chief,

@@ -31,15 +31,18 @@ for (const width of [1366, 375])
     },
   )
 
-test.serial('conditional form fields are shown only when the related option is selected, even with JavaScript disabled', async (t) => {
-  const page = await house().as('hr-head', {javaScriptEnabled: false})
-  const isShown = (name: string) => page.locator(`#f-${name}`).isVisible()
-  await page.goto('/personnel/officials/new')
-  t.true(await isShown('positionLevel'))
-  await page.getByRole('radio', {name: 'พนักงานราชการ', exact: true}).check()
-  t.false(await isShown('positionLevel'))
-  await page.goto('/personnel/orders/new')
-  t.false(await isShown('correctsOrderId'))
-  await page.locator('#f-kind').selectOption('cancel')
-  t.true(await isShown('correctsOrderId'))
-})
+test.serial(
+  'conditional form fields are shown only when the related option is selected, even with JavaScript disabled',
+  async (t) => {
+    const page = await house().as('hr-head', {javaScriptEnabled: false})
+    const isShown = (name: string) => page.locator(`#f-${name}`).isVisible()
+    await page.goto('/personnel/officials/new')
+    t.true(await isShown('positionLevel'))
+    await page.getByRole('radio', {name: 'พนักงานราชการ', exact: true}).check()
+    t.false(await isShown('positionLevel'))
+    await page.goto('/personnel/orders/new')
+    t.false(await isShown('correctsOrderId'))
+    await page.locator('#f-kind').selectOption('cancel')
+    t.true(await isShown('correctsOrderId'))
+  },
+)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {createSignOnAccount, password} from '../services/accounts/sign-on/office.ts'
+import {createSignOnAccount, signOnTestPassword} from '../services/accounts/sign-on/office.ts'
 import {fakeNationalId} from '../support/personnel/personnel-file.ts'
-import {seededUnits} from '../support/personnel/units.ts'
-import {withProvider} from '../support/services/provider.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
+import {startTestIdentityProvider} from '../support/services/provider.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {clickMenuEntry} from './user-actions.ts'
@@ -11,7 +11,7 @@ import {clickMenuEntry} from './user-actions.ts'
 const house = setUpBrowserApp({
   demo: false,
   async seed(deps) {
-    const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+    const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
     await createSignOnAccount(deps, unitId, 'admin', fakeNationalId(1), ['administrator'])
   },
 })
@@ -26,7 +26,7 @@ async function atProvider(page: Page) {
 
 async function typePassword(page: Page, button: string) {
   await page.locator('[name=accountName]').fill('admin')
-  await page.locator('[name=password]').fill(password)
+  await page.locator('[name=password]').fill(signOnTestPassword)
   await press(page, button)
 }
 
@@ -35,7 +35,7 @@ test.serial(
   async (t) => {
     // `localhost` makes the browser treat Mukda and the identity provider as different sites for cookies.
     const url = house().url.replace('127.0.0.1', 'localhost')
-    const provider = await withProvider(t, house().deps, url)
+    const provider = await startTestIdentityProvider(t, house().deps, url)
     provider.people.him = {pid: fakeNationalId(1)}
     const isSound = async (page: Page, text: string) => {
       await page.getByText(text).first().waitFor()

@@ -5,7 +5,7 @@ import {insertTestCommittee, insertTestMember} from '../support/committee/commit
 import {seatTestMember} from '../support/committee/meetings.ts'
 import {buildPdfUpload} from '../support/formats/pdf.ts'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {phoneScreen} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -13,7 +13,7 @@ import {mainHeading} from './user-actions.ts'
 
 const house = setUpBrowserApp({
   async seed(deps) {
-    await seededUnits(deps)
+    await seedTestUnits(deps)
   },
 })
 

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {textboxByLabel} from './user-actions.ts'
 
 let cookie = ''
 const house = setUpBrowserApp({
   async seed(deps) {
-    const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+    const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
     cookie = (await person(deps, {roles: ['hr-head'], unitId})).cookie
   },
 })

@@ -3,12 +3,16 @@ import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {findUnitByName} from '#modules/personnel'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
-const house = setUpBrowserApp({seed: async (deps) => void (await seededUnits(deps)), demo: false, today: '2027-10-05'})
+const house = setUpBrowserApp({
+  seed: async (deps) => void (await seedTestUnits(deps)),
+  demo: false,
+  today: '2027-10-05',
+})
 
 test.serial('next year’s ITA disclosure list is imported from a workbook and published at /open', async (t) => {
   const {deps, holding, visitor} = house()

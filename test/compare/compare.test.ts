@@ -4,7 +4,7 @@ import {diffLines, diffRecordings, formatDiffReport} from './diff.ts'
 import {parseHtmlForms, parseHtmlLinks} from './html.ts'
 import {collectShortCodePrefixes, normaliseResponse} from './normalise.ts'
 import type {Recording} from './recorder.ts'
-import {routeMatcher, toUrlShape} from './routes.ts'
+import {createRouteMatcher, maskUrlVariables} from './routes.ts'
 
 const one = '01M4D8RKW0ABCDEFGHJKMN0001'
 const two = '01M4D8RKW0ABCDEFGHJKMN0002'
@@ -68,9 +68,9 @@ test('changed text, a changed status and a missing page are reported under their
 })
 
 test('a URL is matched to its route, and is reduced to a pattern with placeholders for its IDs and numbers', (t) => {
-  const routeOf = routeMatcher(['/orders/{id}', '/orders/new'])
+  const routeOf = createRouteMatcher(['/orders/{id}', '/orders/new'])
   t.deepEqual([`/orders/${one}?tab=1`, '/orders/new'].map(routeOf), ['/orders/{id}', '/orders/new'])
-  t.is(toUrlShape(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')
+  t.is(maskUrlVariables(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')
 })
 
 test('links and form fields are parsed from HTML as a browser would parse them', (t) => {

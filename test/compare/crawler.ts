@@ -3,7 +3,7 @@
 import {type CrawlUser, type HttpResponse, isHtmlResponse, jsonMimeType, sendGet} from './client.ts'
 import {type ParsedForm, parseHtmlForms, parseHtmlLinks, resolveLocalLink} from './html.ts'
 import type {Recorder} from './recorder.ts'
-import {routeMatcher, routeToRegexSource, toUrlShape} from './routes.ts'
+import {createRouteMatcher, maskUrlVariables, routeToRegexSource} from './routes.ts'
 
 type Visit = {user: CrawlUser; address: string}
 export type FoundForm = {user: CrawlUser; page: string; form: ParsedForm}
@@ -57,7 +57,7 @@ export class Crawler {
   constructor(recorder: Recorder | null, routes: string[]) {
     this.#recorder = recorder
     this.#routes = routes
-    const routeOf = routeMatcher(routes)
+    const routeOf = createRouteMatcher(routes)
     // A page's Word export counts as a separate route, so that it is requested for every user.
     this.#routeOf = (address) => routeOf(address) + (/[?&]as=word\b/.test(address) ? '?as=word' : '')
   }
@@ -134,7 +134,9 @@ export class Crawler {
     const route = this.#routeOf(address)
     if (this.#count(`${user.name} in ${route}`) === 0) return true
     if (!isNew || this.#count(`addresses of ${route}`) >= perRoute) return false
-    return this.#count(`addresses like ${toUrlShape(address)}`) < (address.includes('?') ? perQueryShape : perShape)
+    return (
+      this.#count(`addresses like ${maskUrlVariables(address)}`) < (address.includes('?') ? perQueryShape : perShape)
+    )
   }
 
   /**
@@ -145,7 +147,7 @@ export class Crawler {
     if (download.test(address)) return false
     const route = this.#routeOf(address)
     const hasRoom = this.#count(`addresses of ${route}`) < (address.includes('?') ? perShape : perRoute)
-    if (hasRoom && this.#count(`addresses like ${toUrlShape(address)}`) === 0) return true
+    if (hasRoom && this.#count(`addresses like ${maskUrlVariables(address)}`) === 0) return true
     const isNew = this.#count(`address ${address}`) === 0
     if (isNew && !this.#shown.has(route)) return true
     // A list is opened with several query strings, because a different year, status filter or page number shows
@@ -179,7 +181,7 @@ export class Crawler {
 
     const counted = [outcome, `address ${address}`, `${user.name} at ${address}`, `${user.name} in ${route}`]
     if (this.#count(`address ${address}`) === 0)
-      counted.push(`addresses of ${route}`, `addresses like ${toUrlShape(address)}`)
+      counted.push(`addresses of ${route}`, `addresses like ${maskUrlVariables(address)}`)
     this.#add(counted)
     this.#tried.getOrInsert(route, address)
     if (isServed(answer.status, answer.headers.location)) {
@@ -197,9 +199,9 @@ export class Crawler {
     for (const form of parseHtmlForms(html, page)) {
       if (form.method === 'GET') links.push(queryAddress(form))
       if (form.method !== 'POST') continue
-      const hidden = new Set(form.fields.flatMap(({name, fixed}) => (fixed ? toUrlShape(name) : [])))
-      this.forms.getOrInsert(toUrlShape(form.action), {user, page, form})
-      this.formVariants.getOrInsert([toUrlShape(form.action).split('?')[0], ...hidden].join(), {user, page, form})
+      const hidden = new Set(form.fields.flatMap(({name, fixed}) => (fixed ? maskUrlVariables(name) : [])))
+      this.forms.getOrInsert(maskUrlVariables(form.action), {user, page, form})
+      this.formVariants.getOrInsert([maskUrlVariables(form.action).split('?')[0], ...hidden].join(), {user, page, form})
     }
     return links.flatMap((link) => resolveLocalLink(link, page) ?? [])
   }

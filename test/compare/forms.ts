@@ -4,7 +4,7 @@ import type {FoundForm} from './crawler.ts'
 import {type RunningDemo, waitUntilDemoIdle} from './demo.ts'
 import {type ParsedForm, parseHtmlForms, resolveLocalLink} from './html.ts'
 import type {RecordedRequest, Recorder} from './recorder.ts'
-import {routeMatcher} from './routes.ts'
+import {createRouteMatcher} from './routes.ts'
 
 /** Matches the forms that are skipped, because they would sign a user out or revoke a user's roles. */
 const leftOut = /^\/(sign-out|demo\/sign-in|account\/sessions)|^\/accounts\/.*\/(closure|revocation|factor-resets?)\b/
@@ -18,7 +18,7 @@ function turnOf({form}: FoundForm): number {
 
 /** Submits the forms, records the responses, and returns the routes that were posted to. */
 export async function submitFoundForms(recorder: Recorder, forms: FoundForm[], routes: string[], demo: RunningDemo) {
-  const routeOf = routeMatcher(routes)
+  const routeOf = createRouteMatcher(routes)
   const sent = new Set<string>()
 
   /**

@@ -2,7 +2,7 @@ import {deflateRawSync} from 'node:zlib'
 import type {CrawlUser, HttpResponse} from './client.ts'
 import type {RunningDemo} from './demo.ts'
 import {formatResponse} from './response-text.ts'
-import {toUrlShape} from './routes.ts'
+import {maskUrlVariables} from './routes.ts'
 
 /** One recorded response. `packed` is its text, deflated and not yet normalised. */
 export type RecordedResponse = {route: string; address: string; status: number; packed: Uint8Array}
@@ -24,7 +24,7 @@ export class Recorder {
   }
 
   async add({user, route, address, variant}: RecordedRequest, answer: HttpResponse): Promise<void> {
-    const name = `${user.name}: ${route.split(' ')[0]} ${toUrlShape(address)} (${variant})`
+    const name = `${user.name}: ${route.split(' ')[0]} ${maskUrlVariables(address)} (${variant})`
     let key = name
     for (let count = 2; this.entries.has(key); count++) key = `${name} #${count}`
     const text = (await formatResponse(answer))

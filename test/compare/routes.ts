@@ -8,7 +8,7 @@ export const idPattern = /0[0-9A-HJKMNP-TV-Z]{25}(?![0-9A-Z])/g
  * Returns a URL's shape: the URL without its IDs, numbers, tokens and query values. Literal segments, such as the name
  * of a step, are kept.
  */
-export function toUrlShape(address: string): string {
+export function maskUrlVariables(address: string): string {
   const [path = '', query] = address.split('?')
   const shape = path
     .replace(idPattern, '{id}')
@@ -24,7 +24,7 @@ export const listOpenApiRoutes = ({paths}: OpenApiPaths, method: string): string
 export const routeToRegexSource = (route: string): string => route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/?]+')
 
 /** Builds a function that returns the route of a URL, or the URL's shape if no route matches. */
-export function routeMatcher(routes: string[]): (address: string) => string {
+export function createRouteMatcher(routes: string[]): (address: string) => string {
   // Sorting puts a literal segment before a parameter, so that `/orders/new` is not matched as `/orders/{id}`.
   const patterns = routes
     .toSorted((a, b) => (a < b ? -1 : 1))
@@ -33,6 +33,6 @@ export function routeMatcher(routes: string[]): (address: string) => string {
   return (address) =>
     known.getOrInsertComputed(
       address.split('?')[0] ?? '',
-      (path) => patterns.find(({pattern}) => pattern.test(path))?.route ?? toUrlShape(path),
+      (path) => patterns.find(({pattern}) => pattern.test(path))?.route ?? maskUrlVariables(path),
     )
 }

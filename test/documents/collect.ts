@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
 import {findSampleCandidates, type SampleCandidate} from './candidates.ts'
 import {listDocumentKinds, listDocumentRoutes} from './kinds.ts'
-import {docketOffices} from './offices/dockets.ts'
+import {disciplinarySampleOfficeBuilders} from './offices/dockets.ts'
 import {exampleDocumentCreators, openExampleOffice} from './offices/example.ts'
-import {numberMemoranda} from './offices/memorandum-numbers.ts'
+import {assignSampleMemorandumNumbers} from './offices/memorandum-numbers.ts'
 import type {SampleOffice} from './offices/office.ts'
 import {openOrderSamplesOffice} from './offices/orders.ts'
-import {singleDocumentOffices} from './offices/others.ts'
+import {singleSampleOfficeBuilders} from './offices/others.ts'
 import {type DocumentSample, openSample} from './sample.ts'
 
 export type SampleCollection = {
@@ -23,7 +23,10 @@ export type SampleCollection = {
   close(): Promise<void>
 }
 
-export const kindsWithoutSample = ({kinds, samples}: Pick<SampleCollection, 'kinds' | 'samples'>): string[] =>
+export const listDocumentKindsWithoutSample = ({
+  kinds,
+  samples,
+}: Pick<SampleCollection, 'kinds' | 'samples'>): string[] =>
   kinds.filter((kind) => !samples.some((sample) => sample.kinds.includes(kind)))
 
 export async function collectSamples(): Promise<SampleCollection> {
@@ -36,7 +39,7 @@ export async function collectSamples(): Promise<SampleCollection> {
   const samples = new Map<string, DocumentSample>()
 
   async function addSamplesOf(office: SampleOffice) {
-    await numberMemoranda(office).catch(recordFailure(numberMemoranda.name))
+    await assignSampleMemorandumNumbers(office).catch(recordFailure(assignSampleMemorandumNumbers.name))
     const candidates = [...(await findSampleCandidates(office.deps.db, patterns)), ...(office.extras ?? [])]
     for (const [name, alternatives] of Map.groupBy(candidates, ({name}) => name)) {
       if (samples.has(name)) continue
@@ -46,7 +49,7 @@ export async function collectSamples(): Promise<SampleCollection> {
   }
 
   await addSamplesOf(example)
-  for (const open of [openOrderSamplesOffice, ...docketOffices, ...singleDocumentOffices])
+  for (const open of [openOrderSamplesOffice, ...disciplinarySampleOfficeBuilders, ...singleSampleOfficeBuilders])
     await open(t).then(addSamplesOf).catch(recordFailure(open.name))
   const sorted = [...samples.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
   return {samples: sorted, example, kinds: await listDocumentKinds(example.deps), failures, close}

@@ -6,7 +6,7 @@ import type {TestAccountName} from '../support/addresses.ts'
 import {onceOf} from '../support/database.ts'
 import {inLibreOffice, readWordXml, renderWordPages} from '../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../support/html.ts'
-import {collectSamples, kindsWithoutSample, type SampleCollection} from './collect.ts'
+import {collectSamples, listDocumentKindsWithoutSample, type SampleCollection} from './collect.ts'
 import {buildSampleFiles} from './files.ts'
 import {appendQueryParameter, type DocumentSample, downloadWord} from './sample.ts'
 import {
@@ -42,15 +42,15 @@ const faultsIn = (samples: readonly DocumentSample[], find: (sheet: string) => s
   samples.flatMap(({name, html}) => find(extractDocumentHtml(html)).map((fault) => `${name}: ${fault}`))
 
 once('every kind of document has a sample', (t) => {
-  t.deepEqual([...collection.failures, ...kindsWithoutSample(collection)], [])
+  t.deepEqual([...collection.failures, ...listDocumentKindsWithoutSample(collection)], [])
 })
 
 once('a document kind is reported as missing when its only sample is removed', (t) => {
   const left = ['personnel-salary-rounds-publication', 'request-audit-charter', 'order-second', 'step-extended']
   const samples = collection.samples.filter(({name}) => !left.includes(name))
-  const alreadyMissing = kindsWithoutSample(collection)
+  const alreadyMissing = listDocumentKindsWithoutSample(collection)
   t.deepEqual(
-    kindsWithoutSample({...collection, samples}).filter((kind) => !alreadyMissing.includes(kind)),
+    listDocumentKindsWithoutSample({...collection, samples}).filter((kind) => !alreadyMissing.includes(kind)),
     [
       'address /personnel/salary-rounds/:id/publication/print',
       'view salary/publication',

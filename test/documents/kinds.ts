@@ -2,9 +2,9 @@
 // `order promote`.
 import type {Deps} from '#core'
 import {docketStepKinds} from '#modules/integrity/kinds.ts'
-import {datedKindsByAction, disciplineKinds, orderKinds} from '#modules/personnel/order/order.ts'
+import {disciplineKinds, historiesChangedByOrderAction, orderKinds} from '#modules/personnel/order/order.ts'
 import {loadApprovalKinds} from '#services/approvals/decision.ts'
-import {documentTemplates} from '#services/documents/template.ts'
+import {loadDocumentTemplates} from '#services/documents/template.ts'
 import {loadModuleRoutes} from '#web'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {otherDocumentRoutes} from './addresses.ts'
@@ -24,11 +24,11 @@ const lineActions = ['put-out', 'reinstate']
 
 /** Every kind of document that needs a sample. */
 export async function listDocumentKinds(deps: Deps): Promise<string[]> {
-  const orders = new Set([...orderKinds, ...disciplineKinds, ...Object.keys(datedKindsByAction)])
+  const orders = new Set([...orderKinds, ...disciplineKinds, ...Object.keys(historiesChangedByOrderAction)])
   const groups = {
     address: await listDocumentRoutes(deps),
     view: [...readViews(viewsFolder)].filter(([, source]) => source.includes('layouts/sheet')).map(([name]) => name),
-    template: (await documentTemplates(deps)).map(({name}) => name),
+    template: (await loadDocumentTemplates(deps)).map(({name}) => name),
     request: [...(await loadApprovalKinds(deps.modules)).keys()],
     order: [...[...orders].filter((kind) => !lineActions.includes(kind)), 'with-annex', 'with-limits'],
     step: docketStepKinds.filter(({paper}) => paper).map(({kind}) => kind),

@@ -30,7 +30,7 @@ const {folder, soffice} = readOptions()
 // Forces the embedded database, because the samples need several databases at once and a test process gets only one on
 // a server.
 process.env.TEST_DATABASE_SERVER = ''
-const {collectSamples, kindsWithoutSample} = await import('./collect.ts')
+const {collectSamples, listDocumentKindsWithoutSample} = await import('./collect.ts')
 const {buildSampleFiles} = await import('./files.ts')
 const {convertWordFilesToPdf} = await import('./pdf.ts')
 
@@ -38,7 +38,10 @@ tell('Making the samples. The first run also builds the example province.')
 const collection = await collectSamples()
 try {
   const {samples, failures} = collection
-  const problems = [...failures, ...kindsWithoutSample(collection).map((kind) => `There is no sample of ${kind}.`)]
+  const problems = [
+    ...failures,
+    ...listDocumentKindsWithoutSample(collection).map((kind) => `There is no sample of ${kind}.`),
+  ]
   for (const problem of problems) tell(problem)
   async function convert(files: FilesByName): Promise<FilesByName> {
     if (!soffice) return new Map()

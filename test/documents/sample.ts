@@ -1,7 +1,7 @@
 // Opens one document and observes which views and templates the program uses for it.
 import {once} from '#lib'
 import {buildOfficeWordFile, parseSheet, wordMediaType} from '#services/documents'
-import {documentTemplates} from '#services/documents/template.ts'
+import {loadDocumentTemplates} from '#services/documents/template.ts'
 import type {Client} from '../support/app.ts'
 import {unescapeTemplateHtml} from '../support/html.ts'
 import {watchStatements} from '../support/watch-statements.ts'
@@ -46,7 +46,7 @@ export async function openSample(office: SampleOffice, candidate: SampleCandidat
   const isArchived = views.size === 1 && views.has('issued')
   // Works out which template the page displays from its archive queries. A page may also query documents that it merely
   // cites, but the displayed document is always queried last.
-  const all = await documentTemplates(deps)
+  const all = await loadDocumentTemplates(deps)
   const named = lookedUp.flatMap((value) => all.filter(({name}) => name === value))
   const templates = isArchived ? named.slice(-1) : named.filter(({view}) => views.has(view))
   const shown = [

@@ -3,11 +3,11 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Rule} from '#core/rules'
 import {pluckIds} from '#lib'
-import {loadRules} from '#modules/compliance'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import type {RuleTestRows} from './row.ts'
 
-const rules = [...loadRules({modules}).rules.values()]
+const rules = [...loadBuiltInRuleCatalogue({modules}).rules.values()]
 const files = readdirSync(new URL('rows', import.meta.url))
 const tables: RuleTestRows[] = await Promise.all(files.map(async (file) => (await import(`./rows/${file}`)).rows))
 const deadlines = tables.flatMap((table) => table.deadlines)

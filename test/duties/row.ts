@@ -22,7 +22,7 @@ export type OutstandingDutyScenario = RuleScenario & {
 }
 
 /** A test row for a rule with a deadline. A duty with several steps has one row for each step. */
-export type DeadlineRow = {
+export type DeadlineRuleTestCase = {
   rule: string
   step?: string
   /**
@@ -52,7 +52,7 @@ type Breach = RuleScenario & {
 }
 
 /** A test row for a rule that has no deadline and that an office can breach. */
-export type BreachRow = {
+export type BreachRuleTestCase = {
   rule: string
   /**
    * Set if the rule forbids something that lasts for a period, such as holding a conflicting duty. Recording an end
@@ -66,6 +66,10 @@ export type BreachRow = {
  * A test row for rules that declare `enforced`. `prove` tries to breach the rules, and asserts the rejection or the
  * calculated value.
  */
-export type EnforcedRow = {rules: string[]; prove(t: ExecutionContext): Promise<void>}
+export type EnforcedRuleTestCase = {rules: string[]; prove(t: ExecutionContext): Promise<void>}
 
-export type RuleTestRows = {deadlines: DeadlineRow[]; breaches: BreachRow[]; enforced: EnforcedRow[]}
+export type RuleTestRows = {
+  deadlines: DeadlineRuleTestCase[]
+  breaches: BreachRuleTestCase[]
+  enforced: EnforcedRuleTestCase[]
+}

@@ -2,11 +2,11 @@
 import type {ExecutionContext, TestFn} from 'ava'
 import type {Deps} from '#core'
 import {fixedDateClock} from '#lib'
-import {loadRules, runComplianceCheck} from '#modules/compliance'
+import {loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
 import {isPastBreach, resultNeedsAction} from '#modules/compliance/result.ts'
 import {addDays, type Day} from '#thai'
 import {assertOpensForm, createLinkedForm} from './linked-form.ts'
-import type {BreachRow, DeadlineRow, RuleScenario, RuleTestRows} from './row.ts'
+import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleScenario, RuleTestRows} from './row.ts'
 
 export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, fixedDateClock(day))
 
@@ -36,14 +36,14 @@ async function linkedForm(t: ExecutionContext, {owner}: RuleScenario, resultId: 
 }
 
 /** Sets up a duty, moves the clock to its due date, and verifies that its result is 'due'. */
-async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}: DeadlineRow) {
+async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}: DeadlineRuleTestCase) {
   const duty = await arrange(t)
   setToday(duty.deps, duty.dueOn)
   const results = await checkAndListRuleResults(duty, rule)
   const result = results.find(({dueOn, state}) => dueOn === duty.dueOn && state === 'due')
   if (!result)
     throw new Error(`nothing is due on ${duty.dueOn}: ${results.map(({state, dueOn}) => `${state} ${dueOn}`)}`)
-  const lapses = loadRules(duty.deps).rules.get(rule)?.lapses
+  const lapses = loadBuiltInRuleCatalogue(duty.deps).rules.get(rule)?.lapses
   return {
     duty,
     path: `/compliance/results/${result.id}`,
@@ -55,7 +55,7 @@ async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}:
   }
 }
 
-function testDeadline(test: TestFn, row: DeadlineRow): void {
+function testDeadline(test: TestFn, row: DeadlineRuleTestCase): void {
   const {rule, step, secondDueOn} = row
   const name = step ? `${rule} (${step})` : rule
 
@@ -95,7 +95,7 @@ function testDeadline(test: TestFn, row: DeadlineRow): void {
     })
 }
 
-function testIntake(test: TestFn, {rule, arrange}: DeadlineRow, path: string): void {
+function testIntake(test: TestFn, {rule, arrange}: DeadlineRuleTestCase, path: string): void {
   for (const [daysLate, state] of ['met', 'late'].entries())
     test(`${rule}: done ${daysLate} days late and typed a week later is ${state}`, async (t) => {
       const duty = await arrange(t)
@@ -109,7 +109,7 @@ function testIntake(test: TestFn, {rule, arrange}: DeadlineRow, path: string): v
     })
 }
 
-function testBreach(test: TestFn, {rule, arrange, staysAfterEnding}: BreachRow): void {
+function testBreach(test: TestFn, {rule, arrange, staysAfterEnding}: BreachRuleTestCase): void {
   test(`${rule}: an office can breach the rule, and the linked form resolves the breach`, async (t) => {
     const breach = await arrange(t)
     const failing = async (...outcomes: string[]) =>

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {siteDiary} from '../../src/example/audit/engagement-findings.ts'
+import {siteDiaryFinding} from '../../src/example/audit/engagement-findings.ts'
 import {pastYearEngagements} from '../../src/example/audit/engagement-stories-past.ts'
 import {storiesText} from '../../src/example/audit/texts/engagements.ts'
 
@@ -8,5 +8,6 @@ test('the two example audit findings about the construction site diary have diff
     .flatMap(({findings}) => findings)
     .find(({title}) => title === storiesText.lastYear.embankment.formTitle)
   t.truthy(finding)
-  for (const part of ['found', 'cause', 'effect', 'advice'] as const) t.not(finding?.[part], siteDiary[part], part)
+  for (const part of ['found', 'cause', 'effect', 'advice'] as const)
+    t.not(finding?.[part], siteDiaryFinding[part], part)
 })

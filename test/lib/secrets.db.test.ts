@@ -2,7 +2,7 @@ import {randomBytes} from 'node:crypto'
 import {readFileSync, statSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
-import {confirmKeys} from '#core'
+import {registerOrVerifyKeys} from '#core'
 import {blindIndex, readKeys, seal, unseal} from '#lib'
 import {freshDatabase} from '../support/database.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
@@ -25,9 +25,9 @@ test('the encryption key check fails if the keys differ from those first used wi
   const db = await freshDatabase(t)
   const keys = () => ({field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)})
   const own = keys()
-  await confirmKeys(db, own, 'secret')
-  await t.notThrowsAsync(confirmKeys(db, own, 'secret'))
-  await t.throwsAsync(confirmKeys(db, keys(), 'secret'), {message: /holds other keys/})
+  await registerOrVerifyKeys(db, own, 'secret')
+  await t.notThrowsAsync(registerOrVerifyKeys(db, own, 'secret'))
+  await t.throwsAsync(registerOrVerifyKeys(db, keys(), 'secret'), {message: /holds other keys/})
 })
 
 quick(test)('an encrypted value decrypts only with the same key and field name, and only if it is unaltered', (t) => {

@@ -1,7 +1,7 @@
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
 
-export type Picture = {
+export type ScreenshotSpec = {
   /** The username of the example province's account to sign in as. */
   as: string
   path: string | ((deps: Deps) => Promise<string>)
@@ -14,9 +14,9 @@ export type Picture = {
   mark?: string
 }
 
-export type Pictures = Record<string, Picture>
+export type ScreenshotSpecsByName = Record<string, ScreenshotSpec>
 
 /** Returns a function that replaces `:id` in `pattern` with the id of the first record that `query` finds. */
-export const firstRecordPath =
+export const createFirstRecordPathResolver =
   (pattern: string, query: (deps: Deps) => {executeTakeFirstOrThrow(): Promise<{id: string}>}) => async (deps: Deps) =>
     pattern.replace(':id', (await query(deps).executeTakeFirstOrThrow()).id)

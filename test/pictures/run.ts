@@ -10,7 +10,7 @@ import {helpImageSize} from '#services/help/markdown.ts'
 import type {Lang} from '#thai'
 import {launchChromium} from '../support/chromium.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
-import type {Picture, Pictures} from './picture.ts'
+import type {ScreenshotSpec, ScreenshotSpecsByName} from './picture.ts'
 
 const wanted = process.argv.slice(2)
 // The system status page checks the data folder and the key file, and shows the key file's path.
@@ -50,7 +50,7 @@ const content = {
   folder: 'help/images',
 }
 
-async function take(name: string, {as, path, prepare, mark}: Picture, lang: Lang, frame: typeof whole) {
+async function take(name: string, {as, path, prepare, mark}: ScreenshotSpec, lang: Lang, frame: typeof whole) {
   const {window, x, scale, quality, folder} = frame
   const {deps, baseURL, page, devtools} = examples[lang]
   await page.setViewportSize(window)
@@ -80,7 +80,7 @@ async function take(name: string, {as, path, prepare, mark}: Picture, lang: Lang
 
 for (const file of readdirSync(new URL('of/', import.meta.url))) {
   const guide = basename(file, '.ts')
-  const {pictures}: {pictures: Pictures} = await import(`./of/${file}`)
+  const {pictures}: {pictures: ScreenshotSpecsByName} = await import(`./of/${file}`)
   for (const [key, picture] of Object.entries(pictures)) {
     const name = guide === 'readme' ? key : `${guide}-${key}`
     if (wanted.length > 0 && !wanted.includes(guide) && !wanted.includes(name)) continue

@@ -4,7 +4,7 @@ import {hash} from 'node:crypto'
  * Creates a deterministic random generator for one story. Each story has its own generator, so changing one story does
  * not affect the others under the same seed.
  */
-export function createDice(seed: number, story: string) {
+export function createStoryRandom(seed: number, story: string) {
   let throws = 0
   const next = () => hash('sha256', `${seed} ${story} ${throws++}`, 'buffer').readUInt32BE() / 2 ** 32
   const between = (min: number, max: number) => min + Math.floor(next() * (max - min + 1))
@@ -15,4 +15,4 @@ export function createDice(seed: number, story: string) {
   }
 }
 
-export type Dice = ReturnType<typeof createDice>
+export type StoryRandom = ReturnType<typeof createStoryRandom>

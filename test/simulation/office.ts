@@ -9,7 +9,7 @@ import {clientForAccountId} from '../support/people.ts'
 import {isAwaitingVerification} from '../support/personnel/comparison.ts'
 import {prefilledValues} from '../support/personnel/official-form.ts'
 import {setClock} from './clock.ts'
-import type {Dice} from './dice.ts'
+import type {StoryRandom} from './dice.ts'
 import {Installation} from './installation.ts'
 import {addMonths, type Day, formatTypedDay} from './model/days.ts'
 import {OfficeModel, type Person, type Post, type Unit} from './model/records.ts'
@@ -37,9 +37,9 @@ type Figure = {
  * reaches that date.
  */
 export type StorySteps<Result = void> = AsyncGenerator<Day, Result>
-export type Story = (office: Office, dice: Dice, fiscalYear: number) => StorySteps
+export type Story = (office: Office, dice: StoryRandom, fiscalYear: number) => StorySteps
 
-export const firstDay: Day = '2026-09-01'
+export const simulationStartDay: Day = '2026-09-01'
 export const firstYear = 2570
 
 const proposalDateFields = ['proposedOn', 'submittedOn']
@@ -53,7 +53,7 @@ export const buildCsvUpload = (rows: string[]) => ({
 export const listOptionValues = ({options}: Field): string[] => options.map(({value}) => value)
 
 /** Returns the text of a page's main content without tags or whitespace, and with Arabic digits. */
-export const plainText = (html: string): string =>
+export const extractComparableText = (html: string): string =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html)
     .replace(/<[^>]*>|[\s\p{Cf}]/gu, '')
     .replace(/[๐-๙]/g, (digit) => String(digit.charCodeAt(0) - 0xe50))
@@ -62,9 +62,9 @@ export class Office {
   program = new Installation()
   model = new OfficeModel()
   /** The day on which the stories' events happen. */
-  today = firstDay
+  today = simulationStartDay
   /** The date on Mukda's clock. It is later than `today` in an office that enters its documents late. */
-  typingDay = firstDay
+  typingDay = simulationStartDay
   /**
    * Whether the simulated staff sign documents on paper instead of on screen, which allows every event to be entered in
    * Mukda at a later date.
@@ -148,7 +148,7 @@ export class Office {
   async text(who: StoryActor, path: string): Promise<string> {
     const {status, text} = await (await this.client(who)).get(path)
     assert(status === 200, `${nameOf(who)} gets ${status} at ${path}`)
-    return plainText(text)
+    return extractComparableText(text)
   }
 
   /**
@@ -242,7 +242,7 @@ export class Office {
   expectText(name: string, reader: Post, href: string, phrases: string[]): void {
     const read = async () => {
       const text = await this.text(reader, href)
-      return phrases.filter((phrase) => text.includes(plainText(phrase)))
+      return phrases.filter((phrase) => text.includes(extractComparableText(phrase)))
     }
     this.figures.set(name, {read, expected: () => phrases})
   }

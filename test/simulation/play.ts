@@ -3,9 +3,9 @@
 import {isDeepStrictEqual} from 'node:util'
 import type {CompareValues} from './checks/check.ts'
 import {setClock} from './clock.ts'
-import {createDice} from './dice.ts'
+import {createStoryRandom} from './dice.ts'
 import {addDays, type Day, dayInFiscalYear} from './model/days.ts'
-import {firstDay, firstYear, Office, type StorySteps} from './office.ts'
+import {firstYear, Office, type StorySteps, simulationStartDay} from './office.ts'
 import {stories} from './stories/all.ts'
 import {setUpSimulatedOffice} from './stories/founding.ts'
 
@@ -25,22 +25,26 @@ export class SimulationRun {
 
   constructor({seed, years, storyNames}: SimulationOptions) {
     this.#seed = seed
-    for (let day = firstDay; day <= dayInFiscalYear(firstYear + years, '12-01'); day = addDays(day, 1))
+    for (let day = simulationStartDay; day <= dayInFiscalYear(firstYear + years, '12-01'); day = addDays(day, 1))
       this.days.push(day)
     const chosen = Object.entries(stories).filter(([kind]) => storyNames.includes(kind))
     // Stories also start for the year after the last, because the simulation covers that year's first weeks.
     this.#turns = chosen.flatMap(([kind, {story, spansYears}]) =>
       Array.from({length: spansYears ? 1 : years + 1}, (_, index) => {
         const name = `${kind} ${firstYear + index}`
-        return {name, steps: story(this.office, createDice(seed, name), firstYear + index), day: firstDay}
+        return {
+          name,
+          steps: story(this.office, createStoryRandom(seed, name), firstYear + index),
+          day: simulationStartDay,
+        }
       }),
     )
   }
 
   async start(): Promise<void> {
-    setClock(firstDay, '09:00')
+    setClock(simulationStartDay, '09:00')
     await this.office.program.start()
-    await this.attempt('founding', () => setUpSimulatedOffice(this.office, createDice(this.#seed, 'founding')))
+    await this.attempt('founding', () => setUpSimulatedOffice(this.office, createStoryRandom(this.#seed, 'founding')))
   }
 
   hasWorkOn = (day: Day): boolean => this.#turns.some((turn) => turn.day === day)

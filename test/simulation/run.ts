@@ -73,7 +73,9 @@ function report(seed: number, outcome: SimulationRun, seconds: number) {
     print(`  again, with all steps: npm run simulate -- --seed ${seed} --years ${options.years}${flags} --steps`)
 }
 
-const server = options.mariadb ? await (await import('../support/servers/mariadb.ts')).privateServer([], false) : null
+const server = options.mariadb
+  ? await (await import('../support/servers/mariadb.ts')).startTestDatabaseServer([], false)
+  : null
 // These variables must be set before the test database module is first imported, because it reads them on import.
 process.env.TEST_DATABASE_SERVER = server?.address ?? ''
 process.env.TEST_DATABASE_SOCKET = server?.socket ?? ''
@@ -85,7 +87,7 @@ if (unknownStory !== undefined) {
 }
 try {
   const simulate = options['typed-late']
-    ? (await import('./typing-date.ts')).compareTypingDates
+    ? (await import('./typing-date.ts')).compareTimelyAndLateDataEntry
     : (await import('./simulate.ts')).simulate
   for (let seed = options.first; seed <= options.last; seed++) {
     const before = process.cpuUsage()

@@ -1,37 +1,37 @@
 // Runs the simulation for one seed, with all checks on the first day of each month.
 import {amountsCheck} from './checks/amounts.ts'
 import {queryCacheCheck} from './checks/cached-answers.ts'
-import {dutiesCheck} from './checks/duties.ts'
-import {formerPostsCheck} from './checks/former-posts.ts'
+import {deadlineComplianceCheck} from './checks/duties.ts'
+import {formerPostHolderAccessCheck} from './checks/former-posts.ts'
 import {modelFiguresCheck} from './checks/model-figures.ts'
-import {openMattersCheck} from './checks/open-matters.ts'
+import {unfinishedWorkVisibilityCheck} from './checks/open-matters.ts'
 import {issuedDocumentsCheck} from './checks/papers.ts'
-import {sameFiguresCheck} from './checks/same-figures.ts'
+import {figuresMatchAcrossPagesCheck} from './checks/same-figures.ts'
 import {isDutyBreached} from './model/law.ts'
-import {firstDay} from './office.ts'
+import {simulationStartDay} from './office.ts'
 import {type SimulationOptions, SimulationRun} from './play.ts'
-import {playsAllStories} from './stories/all.ts'
+import {includesAllStories} from './stories/all.ts'
 
 const allChecks = [
   issuedDocumentsCheck,
-  openMattersCheck,
-  formerPostsCheck,
+  unfinishedWorkVisibilityCheck,
+  formerPostHolderAccessCheck,
   amountsCheck,
-  sameFiguresCheck,
-  dutiesCheck,
+  figuresMatchAcrossPagesCheck,
+  deadlineComplianceCheck,
   modelFiguresCheck,
   queryCacheCheck,
 ]
 
 /** These checks read pages that have data only when all stories run. */
-const checksOfWholeOffice = [amountsCheck, sameFiguresCheck]
+const checksOfWholeOffice = [amountsCheck, figuresMatchAcrossPagesCheck]
 
 export async function simulate(
   options: SimulationOptions & {everyNight: boolean; keepsGoing: boolean},
 ): Promise<SimulationRun> {
   const play = new SimulationRun(options)
   const {office} = play
-  office.playsAllStories = playsAllStories(options.storyNames)
+  office.playsAllStories = includesAllStories(options.storyNames)
   const checks = allChecks
     .filter((check) => office.playsAllStories || !checksOfWholeOffice.includes(check))
     .map(({name, compares, begin}) => ({name, run: begin(office, play.addCheck(name, compares))}))
@@ -43,7 +43,7 @@ export async function simulate(
     if (!goesOn()) break
     const isChecked = day.endsWith('-01')
     if (!play.hasWorkOn(day) && !isChecked && !options.everyNight) continue
-    if (day > firstDay) await play.attempt('night', () => office.wake(day, {withForecast: isChecked}))
+    if (day > simulationStartDay) await play.attempt('night', () => office.wake(day, {withForecast: isChecked}))
     await play.takeTurns(day)
     if (isChecked) for (const {name, run} of checks) await play.attempt(name, run)
   }

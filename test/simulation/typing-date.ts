@@ -1,10 +1,10 @@
 // Checks that the date of typing does not matter. Two offices have the same events on paper. One office types each event
 // on its day, and the other weeks later with its true date. Both must end with the same results and figures.
-import {createDice} from './dice.ts'
+import {createStoryRandom} from './dice.ts'
 import {addDays, type Day} from './model/days.ts'
-import {firstDay, type Office} from './office.ts'
+import {type Office, simulationStartDay} from './office.ts'
 import {type SimulationOptions, SimulationRun} from './play.ts'
-import {playsAllStories, stories} from './stories/all.ts'
+import {includesAllStories, stories} from './stories/all.ts'
 
 const minDelayDays = 14
 const maxDelayDays = 45
@@ -19,8 +19,8 @@ const randomReference = /(?<=\d{4})-[0-9A-Z]{7}\b| [0-9A-Z]{8}$/
  * weeks.
  */
 function backlogDays(seed: number): (eventDay: Day) => Day {
-  const dice = createDice(seed, 'backlog')
-  let typingDay = firstDay
+  const dice = createStoryRandom(seed, 'backlog')
+  let typingDay = simulationStartDay
   return (eventDay) => {
     if (typingDay < addDays(eventDay, minDelayDays))
       typingDay = addDays(eventDay, dice.between(minDelayDays, maxDelayDays))
@@ -54,12 +54,12 @@ async function playOnPaper(script: SimulationOptions, typingDayFor: (eventDay: D
   await play.start()
   for (const day of play.days) {
     if (play.failures.length > 0 || !play.hasWorkOn(day)) continue
-    await advanceClock(day === firstDay ? day : typingDayFor(day))
+    await advanceClock(day === simulationStartDay ? day : typingDayFor(day))
     await play.takeTurns(day)
   }
   const figures = new Map<string, unknown>()
   if (play.failures.length === 0) {
-    await advanceClock(addDays(play.days.at(-1) ?? firstDay, maxDelayDays + 1))
+    await advanceClock(addDays(play.days.at(-1) ?? simulationStartDay, maxDelayDays + 1))
     const compare = play.addCheck('model figures', [])
     for (const [name, {read, expected}] of office.figures)
       await play.attempt(name, async () => {
@@ -77,7 +77,11 @@ async function playOnPaper(script: SimulationOptions, typingDayFor: (eventDay: D
 const unmatchedLines = (lines: string[] = [], others: string[] = []): string[] =>
   others.reduce((rest, line) => (rest.includes(line) ? rest.toSpliced(rest.indexOf(line), 1) : rest), lines)
 
-export async function compareTypingDates({seed, years, storyNames}: SimulationOptions): Promise<SimulationRun> {
+export async function compareTimelyAndLateDataEntry({
+  seed,
+  years,
+  storyNames,
+}: SimulationOptions): Promise<SimulationRun> {
   const script = {seed, years, storyNames: storyNames.filter((name) => !stories[name]?.onlyOnTheDay)}
   const late = await playOnPaper(script, backlogDays(seed))
   if (late.play.failures.length > 0) return late.play
@@ -85,7 +89,7 @@ export async function compareTypingDates({seed, years, storyNames}: SimulationOp
   if (prompt.play.failures.length > 0) return prompt.play
 
   late.play.office.story = 'typing date'
-  const compare = late.play.addCheck('typing date', playsAllStories(storyNames) ? ['rules', 'figures'] : ['rules'])
+  const compare = late.play.addCheck('typing date', includesAllStories(storyNames) ? ['rules', 'figures'] : ['rules'])
   for (const rule of new Set([...late.results.keys(), ...prompt.results.keys()])) {
     const [found, expected] = [late.results.get(rule), prompt.results.get(rule)]
     compare('rules', `${rule} typed late`, unmatchedLines(found, expected), unmatchedLines(expected, found))

@@ -1,7 +1,7 @@
 // The entry point of `npm run soak [-- --faults 50]`. See docs/operating/cluster.md for what the soak test does and
 // requires.
 import {parseArgs} from 'node:util'
-import {galeraCluster, hasGalera} from '../support/servers/galera.ts'
+import {hasGalera, startGaleraCluster} from '../support/servers/galera.ts'
 import {runSoakTest} from './soak.ts'
 
 const longestMs = 15_000
@@ -14,7 +14,7 @@ if (!hasGalera || !Number.isInteger(faults) || faults < 1) {
 // Exit explicitly on signals, so that the exit handlers stop the database servers.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1))
 
-const {problems, figures, times} = await runSoakTest(await galeraCluster(), faults, (line) =>
+const {problems, figures, times} = await runSoakTest(await startGaleraCluster(), faults, (line) =>
   say(`${new Date().toISOString().slice(11, 19)} ${line}`),
 )
 const late = times.filter((ms) => ms > longestMs).length

@@ -11,7 +11,7 @@ import {agendaItemInput, extractErrorText} from '../support/committee/meetings.t
 import {consoleCaller} from '../support/console.ts'
 import {person} from '../support/people.ts'
 import {type Fields, newOfficialInput} from '../support/personnel/official-form.ts'
-import {seededUnits} from '../support/personnel/units.ts'
+import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import type {SoakTally} from './tally.ts'
 
@@ -75,7 +75,7 @@ export async function createSoakWorkloads(
   mails: Map<string, string[]>,
 ) {
   const {db, clock} = deps
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const unitId = named('จังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const passwordHash = await hashPassword('แม่น้ำโขง ยามเช้า 2570')

@@ -64,7 +64,7 @@ export const routesOpenAcrossAgencies = new Set([
  * Forms that every agency may open, and in which a field selects the unit or the people. When replayed by a user of
  * another agency, they are rejected as invalid (422) or outdated (409), and must write nothing.
  */
-export const routesRefusedByField = new Set([
+export const routesValidatingAgencyInForm = new Set([
   'POST /agreements',
   'POST /agreements/renewal',
   'POST /duties/development/courses/:id/participants',

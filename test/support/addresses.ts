@@ -1,35 +1,35 @@
-import {agreementAddresses} from './addresses/agreement.ts'
-import {apiAddresses} from './addresses/api.ts'
-import {appraisalAddresses} from './addresses/appraisal.ts'
-import {calendarAddresses} from './addresses/calendar.ts'
-import {calibrationAddresses} from './addresses/calibration.ts'
-import {centreAddresses} from './addresses/centre.ts'
-import {controlAddresses} from './addresses/control.ts'
-import {developmentAddresses} from './addresses/development.ts'
-import {dispatchAddresses} from './addresses/dispatch.ts'
-import {documentAddresses} from './addresses/documents.ts'
-import {dutyAddresses, dutyEditorAccounts} from './addresses/duty.ts'
-import {ethicsAddresses} from './addresses/ethics.ts'
-import {giftAddresses} from './addresses/gift.ts'
-import {integrityAddresses} from './addresses/integrity.ts'
-import {leaveAddresses} from './addresses/leave.ts'
-import {liaisonAddresses} from './addresses/liaison.ts'
-import {mailAddresses} from './addresses/mail.ts'
-import {matrixAddresses} from './addresses/matrix.ts'
-import {meetingAddresses} from './addresses/meeting.ts'
-import {factorAddresses} from './addresses/mfa.ts'
-import {noticeAddresses} from './addresses/notice.ts'
-import {opennessAddresses} from './addresses/openness.ts'
-import {pmqaAddresses} from './addresses/pmqa.ts'
-import {privacyAddresses} from './addresses/privacy.ts'
-import {qualityAddresses} from './addresses/quality.ts'
-import {resultAddresses} from './addresses/result.ts'
-import {retentionAddresses} from './addresses/retention.ts'
-import {rosterAddresses} from './addresses/roster.ts'
-import {ruleChangeAddresses} from './addresses/rule-change.ts'
-import {salaryAddresses} from './addresses/salary.ts'
-import {searchAddresses} from './addresses/search.ts'
-import {signOnAddresses} from './addresses/sign-on.ts'
+import {buildAgreementRouteAccess} from './addresses/agreement.ts'
+import {apiRouteAccess} from './addresses/api.ts'
+import {buildAppraisalRouteAccess} from './addresses/appraisal.ts'
+import {calendarRouteAccess} from './addresses/calendar.ts'
+import {buildCalibrationRouteAccess} from './addresses/calibration.ts'
+import {centreRouteAccess} from './addresses/centre.ts'
+import {internalControlRouteAccess} from './addresses/control.ts'
+import {buildDevelopmentRouteAccess} from './addresses/development.ts'
+import {dispatchRouteAccess} from './addresses/dispatch.ts'
+import {documentRouteAccess} from './addresses/documents.ts'
+import {dutyEditorAccounts, dutyRouteAccess} from './addresses/duty.ts'
+import {ethicsRouteAccess} from './addresses/ethics.ts'
+import {giftRouteAccess} from './addresses/gift.ts'
+import {integrityRouteAccess} from './addresses/integrity.ts'
+import {buildLeaveRouteAccess} from './addresses/leave.ts'
+import {liaisonRouteAccess} from './addresses/liaison.ts'
+import {mailRouteAccess} from './addresses/mail.ts'
+import {riskMatrixRouteAccess} from './addresses/matrix.ts'
+import {meetingRouteAccess} from './addresses/meeting.ts'
+import {buildSecondFactorRouteAccess} from './addresses/mfa.ts'
+import {notificationRouteAccess} from './addresses/notice.ts'
+import {opennessRouteAccess} from './addresses/openness.ts'
+import {pmqaRouteAccess} from './addresses/pmqa.ts'
+import {privacyRouteAccess} from './addresses/privacy.ts'
+import {qualityRouteAccess} from './addresses/quality.ts'
+import {ruleResultRouteAccess} from './addresses/result.ts'
+import {retentionRouteAccess} from './addresses/retention.ts'
+import {buildRosterRouteAccess} from './addresses/roster.ts'
+import {ruleChangeRouteAccess} from './addresses/rule-change.ts'
+import {buildSalaryRouteAccess} from './addresses/salary.ts'
+import {searchRouteAccess} from './addresses/search.ts'
+import {signOnRouteAccess} from './addresses/sign-on.ts'
 
 /** The name of an account in the example province that tests send requests as. */
 export type TestAccountName =
@@ -289,42 +289,42 @@ const schedule: Record<string, RouteAccess> = {
 }
 
 /** Every route of the application and who may open it. Add a new route here first. */
-export const addresses: Record<string, RouteAccess> = {
-  ...matrixAddresses,
-  ...integrityAddresses,
-  ...centreAddresses,
-  ...mailAddresses,
-  ...noticeAddresses,
-  ...calendarAddresses,
-  ...dispatchAddresses,
-  ...documentAddresses,
-  ...searchAddresses,
+export const accessByRoute: Record<string, RouteAccess> = {
+  ...riskMatrixRouteAccess,
+  ...integrityRouteAccess,
+  ...centreRouteAccess,
+  ...mailRouteAccess,
+  ...notificationRouteAccess,
+  ...calendarRouteAccess,
+  ...dispatchRouteAccess,
+  ...documentRouteAccess,
+  ...searchRouteAccess,
   'GET /help': 'everybody',
   'GET /help/:name': 'everybody',
   'GET /help/reference/:name': 'everybody',
   'GET /help/images/:lang/:name': 'everybody',
-  ...signOnAddresses,
-  ...factorAddresses(confirms),
-  ...apiAddresses,
-  ...dutyAddresses,
-  ...giftAddresses,
-  ...developmentAddresses(officials),
-  ...liaisonAddresses,
-  ...leaveAddresses(officials),
-  ...salaryAddresses(officials),
-  ...ruleChangeAddresses,
-  ...controlAddresses,
-  ...rosterAddresses(officials),
-  ...privacyAddresses,
-  ...retentionAddresses,
-  ...pmqaAddresses,
-  ...opennessAddresses,
-  ...ethicsAddresses,
-  ...meetingAddresses,
-  ...qualityAddresses,
-  ...appraisalAddresses(officials),
-  ...calibrationAddresses(officials),
-  ...agreementAddresses(officials),
+  ...signOnRouteAccess,
+  ...buildSecondFactorRouteAccess(confirms),
+  ...apiRouteAccess,
+  ...dutyRouteAccess,
+  ...giftRouteAccess,
+  ...buildDevelopmentRouteAccess(officials),
+  ...liaisonRouteAccess,
+  ...buildLeaveRouteAccess(officials),
+  ...buildSalaryRouteAccess(officials),
+  ...ruleChangeRouteAccess,
+  ...internalControlRouteAccess,
+  ...buildRosterRouteAccess(officials),
+  ...privacyRouteAccess,
+  ...retentionRouteAccess,
+  ...pmqaRouteAccess,
+  ...opennessRouteAccess,
+  ...ethicsRouteAccess,
+  ...meetingRouteAccess,
+  ...qualityRouteAccess,
+  ...buildAppraisalRouteAccess(officials),
+  ...buildCalibrationRouteAccess(officials),
+  ...buildAgreementRouteAccess(officials),
   ...engagements,
   ...teams,
   ...schedule,
@@ -1133,7 +1133,7 @@ export const addresses: Record<string, RouteAccess> = {
   'POST /compliance/results/export': 'everybody',
   'GET /compliance/results/export.xlsx': 'everybody',
   'GET /compliance/results/:id': 'everybody',
-  ...resultAddresses,
+  ...ruleResultRouteAccess,
   'GET /compliance/years/:year': 'everybody',
   'GET /compliance/rules': 'everybody',
   'GET /compliance/rules/:authority/:rule': 'everybody',

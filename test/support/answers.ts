@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import type {Staff} from './audit/audit-office.ts'
 import {extractFormErrors, postAccepted, readPageJson} from './audit/audit-plans.ts'
 import {findingInput, writeFixture} from './audit/findings.ts'
-import {auditedAgency, findingResponseInput} from './audit/follow-up.ts'
+import {findingResponseInput, setUpAuditedAgency} from './audit/follow-up.ts'
 
 export const disagreeingResponse = findingResponseInput({
   stance: 'disagree',
@@ -18,7 +18,7 @@ export const buildTextUpload = (name: string) => ({field: 'files', name, bytes: 
  * audited agency has until 10 February to respond to findings.
  */
 export async function setUpFindingResponses(t: ExecutionContext) {
-  const office = await auditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
+  const office = await setUpAuditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
   const {deps, engagementId, address: path, agency, auditor, chief, head, rowOf} = office
   const objective = {engagementId, position: 1, objective: 'เบิกจ่ายถูกต้อง', conclusion: 'ส่วนใหญ่ถูกต้อง', version: 1}
   await writeFixture(deps, (db) =>

@@ -10,7 +10,7 @@ const main = (account: string, ...paths: string[]): ArrangedList[] =>
   paths.map((path) => ({account, path, isMain: true}))
 const further = (account: string, ...paths: string[]) => paths.map((path) => ({account, path, isMain: false}))
 
-export const arrangedLists: ArrangedList[] = [
+export const sortableListCases: ArrangedList[] = [
   ...main(
     'hr-head',
     // The staff list is filtered to one staff category, because it has so many columns and the test groups it by each

@@ -2,18 +2,18 @@
 // script runs in its own process, so that the modules and files that the cached database depends on can be recorded.
 import {writeFileSync} from 'node:fs'
 import {sql} from 'kysely'
-import {connectUnsynced, migrate, openDatabase} from '#core'
+import {connectSqliteWithoutDiskSync, migrate, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {depsWithDatabase} from './app.ts'
-import {exampleImageKeys, exampleProvince} from './example.ts'
+import {exampleEncryptionKeys, exampleProvince} from './example.ts'
 import type {ExampleBuildReport} from './example-image.ts'
-import {watchWrites} from './trail-gaps.ts'
+import {watchForAuditTrailGaps} from './trail-gaps.ts'
 
 const [name, file] = process.argv.slice(2)
-const db = openDatabase(`sqlite:${file}`, connectUnsynced)
+const db = openDatabase(`sqlite:${file}`, connectSqliteWithoutDiskSync)
 await migrate(db)
-const deps = depsWithDatabase(db, {keys: exampleImageKeys})
+const deps = depsWithDatabase(db, {keys: exampleEncryptionKeys})
 const {render} = deps
 const views = new Set<string>()
 deps.render = (view, model, lang) => {
@@ -24,7 +24,7 @@ deps.render = (view, model, lang) => {
   useViewsIn(`${view} ${JSON.stringify(model)}`)
   return html
 }
-const found = await watchWrites(deps)
+const found = await watchForAuditTrailGaps(deps)
 await (name === 'province' ? seedProvince : exampleProvince)(deps)
 await sql`pragma wal_checkpoint(truncate)`.execute(db)
 await db.destroy()

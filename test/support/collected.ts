@@ -24,7 +24,7 @@ function isSelected(file: string): boolean {
  * Creates the `test` function for one file, which prefixes titles with the file's name. Tests run serially, because
  * their files share a process. Hooks run only around the tests of their own file.
  */
-export function testOf(file: string) {
+export function createTestFunctionForFile(file: string) {
   const before: Exec[] = []
   const afterEach: Exec[] = []
   const after: Exec[] = []

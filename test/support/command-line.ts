@@ -19,7 +19,7 @@ type Outcome = {code: number | null; out: string; err: string; json: () => Recor
  * Returns functions that run CLI commands against a new installation for this test alone. `settings` override its
  * environment variables.
  */
-export async function commandLine(t: ExecutionContext, settings: Record<string, string> = {}) {
+export async function setUpCommandLineRunner(t: ExecutionContext, settings: Record<string, string> = {}) {
   const folder = tempFolder(t)
   const own = {DATA_DIR: folder, DATABASE_URL: await freshDatabaseUrl()}
   const env = {...process.env, NODE_ENV: 'production', ...own, ...settings}

@@ -3,7 +3,7 @@ import type {CorrectedBy} from './correctable/corrected-by.ts'
 
 const lists = await Promise.all(readdirSync('test/support/correctable').map((file) => import(`./correctable/${file}`)))
 
-export const correctionsByTable: Record<string, CorrectedBy> = Object.assign(
+export const correctionRoutesByTable: Record<string, CorrectedBy> = Object.assign(
   {},
   ...lists.flatMap((list) => Object.values(list)),
 )

@@ -3,7 +3,7 @@
 
 type Correction = {rule: string; reason: string; cases: [name: string, difference: string][]}
 
-export const correctedOutcomes: Correction[] = [
+export const changedReleasedRuleOutcomes: Correction[] = [
   {
     rule: 'civil-service/inquiry-time',
     reason: 'The report of a delay is due on day 180, and a later report does not undo the breach.',

@@ -8,7 +8,7 @@ import {type Database, migrate, openDatabase} from '#core'
 import {newId} from '#lib'
 import {removeFolder} from './folder.ts'
 import {withTestMark} from './marks.ts'
-import {requireDatabaseFile} from './parts.ts'
+import {assertRunningInDatabaseTestFile} from './parts.ts'
 import {borrowDatabase, closeIdleDatabases} from './reused-database.ts'
 
 /**
@@ -51,7 +51,7 @@ let image: Promise<string> | undefined
  * process's schema.
  */
 export async function freshDatabaseUrl(): Promise<string> {
-  requireDatabaseFile()
+  assertRunningInDatabaseTestFile()
   return server ? emptiedSchema() : `sqlite:${await migratedFile()}`
 }
 
@@ -64,7 +64,7 @@ async function migratedFile(): Promise<string> {
 
 /** The address of a database without any tables. */
 export async function emptyDatabaseUrl(): Promise<string> {
-  requireDatabaseFile()
+  assertRunningInDatabaseTestFile()
   if (!server) return `sqlite:${join(folder, `${newId()}.db`)}`
   const name = `empty_${newId().toLowerCase()}`
   const admin = openDatabase(urlOf('mysql'))
@@ -75,7 +75,7 @@ export async function emptyDatabaseUrl(): Promise<string> {
 
 /** An empty, migrated database, closed when the test ends. */
 export async function freshDatabase(t: ExecutionContext): Promise<Kysely<Database>> {
-  requireDatabaseFile()
+  assertRunningInDatabaseTestFile()
   if (!server) {
     const [db, giveBack] = await borrowDatabase(migratedFile)
     t.teardown(giveBack)

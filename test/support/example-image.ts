@@ -25,7 +25,7 @@ type Image = {file: string; found: TrailGaps; inputs: Input[]}
 const cache = join('node_modules', '.cache', 'mukda-test')
 const images = new Map<Name, Promise<Image>>()
 
-export function loadExampleImage(name: Name): Promise<Image> {
+export function loadPrebuiltExampleDatabase(name: Name): Promise<Image> {
   const image = images.get(name) ?? cachedOrBuilt(name)
   images.set(name, image)
   return image

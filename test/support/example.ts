@@ -6,7 +6,7 @@ import {writeExample} from '#example'
 import {seedProvince} from '#example/province.ts'
 import {depsWithDatabase} from './app.ts'
 import {freshDatabaseUrl} from './database.ts'
-import {loadExampleImage} from './example-image.ts'
+import {loadPrebuiltExampleDatabase} from './example-image.ts'
 import {copyFileIntoServer} from './servers/copy-into-server.ts'
 import type {TrailGaps} from './trail-gaps.ts'
 
@@ -16,7 +16,7 @@ export type Seed = (deps: Deps) => Promise<void>
 export const exampleProvince: Seed = writeExample
 
 /** The example's encryption keys. They are fixed, because the cached database contains data encrypted with them. */
-export const exampleImageKeys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}
+export const exampleEncryptionKeys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}
 
 /**
  * Creates the application's dependencies on a database that contains what `seed` writes.
@@ -32,13 +32,13 @@ export async function seeded(
   const isKept = seed === exampleProvince || seed === seedProvince
   if (isKept) {
     const example = options.demoLang === 'en' ? 'example-en' : 'example'
-    const {file: image} = await loadExampleImage(seed === seedProvince ? 'province' : example)
+    const {file: image} = await loadPrebuiltExampleDatabase(seed === seedProvince ? 'province' : example)
     if (url.startsWith('sqlite:')) copyFileSync(image, url.slice('sqlite:'.length))
     else await copyFileIntoServer(url, image)
   }
   const db = openDatabase(url)
   t.teardown(() => db.destroy())
-  const deps = depsWithDatabase(db, {...options, keys: exampleImageKeys})
+  const deps = depsWithDatabase(db, {...options, keys: exampleEncryptionKeys})
   if (!isKept) await seed(deps)
   return deps
 }
@@ -47,4 +47,4 @@ export async function seeded(
  * Returns the gaps in the example province's audit trail: changed columns that no event records, and recorded fields
  * without a label.
  */
-export const loadExampleTrailGaps = async (): Promise<TrailGaps> => (await loadExampleImage('example')).found
+export const loadExampleTrailGaps = async (): Promise<TrailGaps> => (await loadPrebuiltExampleDatabase('example')).found

@@ -3,7 +3,7 @@
 
 import Handlebars from 'handlebars'
 import type {Deps} from '#core'
-import {pageParts} from '#web/rendering/parts.ts'
+import {createPageBlockHelpers} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
 
@@ -28,7 +28,10 @@ export function watchNumericConditions(deps: Deps): () => string[] {
     const places = new Set<string>()
     const handlebars = Handlebars.create()
     const helpers = createTemplateHelpers('th')
-    handlebars.registerHelper({...helpers, ...pageParts((path, model) => handlebars.partials[path](model))})
+    handlebars.registerHelper({
+      ...helpers,
+      ...createPageBlockHelpers((path, model) => handlebars.partials[path](model)),
+    })
     for (const block of ['if', 'unless'] as const)
       handlebars.registerHelper(block, function (this: unknown, value: unknown, options: Handlebars.HelperOptions) {
         if (typeof value === 'number' && options.hash.place) places.add(options.hash.place)

@@ -5,7 +5,7 @@ import {demoPeople} from '#example/people.ts'
 import {hashToken, newId} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session/session.store.ts'
-import {addresses, isAccountAllowed, type RouteAccess, type TestAccountName} from './addresses.ts'
+import {accessByRoute, isAccountAllowed, type RouteAccess, type TestAccountName} from './addresses.ts'
 import {addAccount} from './people.ts'
 
 export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
@@ -116,7 +116,7 @@ const unitGrantsOfSender = cachedQuery((db: Reader, {tokenHash}: {tokenHash: str
  * `addresses.ts`.
  */
 function agencyRolesAt(address: string): Role[] {
-  const may = addresses[address]
+  const may = accessByRoute[address]
   if (!Array.isArray(may) || !/^POST .*:id/.test(address)) return []
   return agencyRoles.filter((role) =>
     demoPeople.some((one) => one.role === role && isAccountAllowed(may, one.account as TestAccountName)),

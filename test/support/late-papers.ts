@@ -6,20 +6,20 @@ import {parseSheet} from './formats/sheet.ts'
 import {runJobsOrFail} from './performance/appraisals.ts'
 import {recordedOrderInput} from './personnel/hr-desk.ts'
 import {type Fields, prefilledValues} from './personnel/official-form.ts'
-import {energyOfficeName, readPageModel, roundsPath, salaryOffice} from './salary/salary.ts'
+import {energyOfficeName, readPageModel, salaryRoundsTestPath, setUpSalaryRoundOffice} from './salary/salary.ts'
 import {sampleFileBytes} from './services/files.ts'
 
-export const salaryAmendmentsUrl = `${roundsPath}/amendments`
+export const salaryAmendmentsUrl = `${salaryRoundsTestPath}/amendments`
 
 /**
  * Sets up an office in which both salary rounds of 2570 can be calculated, at 2 % for everyone. The official `top` is
  * 140 baht below the salary ceiling.
  */
-export async function salaryAmendmentOffice(
+export async function setUpSalaryAmendmentOffice(
   t: ExecutionContext,
   topFile = {positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000},
 ) {
-  const office = await salaryOffice(t, '2027-11-20')
+  const office = await setUpSalaryRoundOffice(t, '2027-11-20')
   const {deps, hr, save} = office
   const top = await office.somebody(energyOfficeName, {firstName: 'เพดาน', ...topFile})
   for (const half of ['2026-10-01', '2027-04-01']) await office.stateLeaveComplete(half)

@@ -1,11 +1,11 @@
 import {readFileSync} from 'node:fs'
 import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
-import {shippedUnits} from '#modules/personnel'
+import {exampleUnitsCsvUrl} from '#modules/personnel'
 import {optionalModules} from '#services/settings'
 import {serve, testDeps} from './app.ts'
 import {person} from './people.ts'
-import {seededUnits} from './personnel/units.ts'
+import {seedTestUnits} from './personnel/units.ts'
 
 export const yasothonSetupInput = {
   province: 'ยโสธร',
@@ -21,7 +21,7 @@ export const yasothonSetupInput = {
  * Sets up an empty installation with its administrator. `start` submits the office setup form with the details of
  * Yasothon province.
  */
-export async function newOffice(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpEmptyInstallation(t: ExecutionContext, options: {today?: string} = {}) {
   const deps = await testDeps(t, options)
   const nobody = await serve(t, deps)
   const as = async (role: Role, unitId: string | null) =>
@@ -33,6 +33,9 @@ export async function newOffice(t: ExecutionContext, options: {today?: string} =
   }
   /** Adds the built-in units, renamed for Yasothon province. */
   const addUnits = () =>
-    seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,'))
+    seedTestUnits(
+      deps,
+      readFileSync(exampleUnitsCsvUrl, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,'),
+    )
   return {deps, nobody, as, admin, start, addUnits}
 }

@@ -18,7 +18,7 @@ export const testSuiteParts = [
 
 export type TestSuitePart = (typeof testSuiteParts)[number]
 
-export const isDatabaseFile = (file: string): boolean => /\.(db|http)\.test\.ts$/.test(file)
+export const isDatabaseTestFile = (file: string): boolean => /\.(db|http)\.test\.ts$/.test(file)
 
 /** The part in which a test runs when the runner provides no database server. */
 export function findSuitePart(file: string, marks: ReadonlySet<TestMark>): TestSuitePart {
@@ -26,7 +26,7 @@ export function findSuitePart(file: string, marks: ReadonlySet<TestMark>): TestS
   if (file.startsWith('test/browser/')) return file.endsWith('.main.test.ts') ? 'browser-main' : 'browser-rest'
   if (file.endsWith('.galera.test.ts')) return 'galera'
   if (marks.has('slow')) return 'embedded'
-  return marks.has('quick') || !isDatabaseFile(file) ? 'quick' : 'embedded'
+  return marks.has('quick') || !isDatabaseTestFile(file) ? 'quick' : 'embedded'
 }
 
 /** The part in which a test of a database file runs again on MariaDB. */
@@ -39,7 +39,7 @@ export function findMariadbPart(file: string, marks: ReadonlySet<TestMark>): Tes
  * Lists the parts of the test suite to which a file's tests may belong. The answer comes from the file's source text,
  * so that the runner need not load files that it will not run.
  */
-export function partsInFile(file: string, source: string, partOfTest = findSuitePart): TestSuitePart[] {
+export function listSuitePartsInFile(file: string, source: string, partOfTest = findSuitePart): TestSuitePart[] {
   // Helpers such as `inLibreOffice` mark tests as slow, so any file may have such tests.
   const possibleMarks: TestMark[][] = [[], ['slow']]
   if (/\bquick\(/.test(source)) possibleMarks.push(['quick'])
@@ -54,7 +54,7 @@ export const runningTest: {file?: string} = {}
  * Asserts that the running test's file is named as a database test. Otherwise it would never run on MariaDB.
  * @throws Error if the file's name marks it as a test without a database.
  */
-export function requireDatabaseFile(): void {
+export function assertRunningInDatabaseTestFile(): void {
   const {file} = runningTest
   if (file && findSuitePart(file, new Set()) === 'quick')
     throw new Error(`${file} uses a database, so its name must end in .db.test.ts or .http.test.ts`)

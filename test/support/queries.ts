@@ -1,10 +1,10 @@
 import type {KyselyPlugin} from 'kysely'
 import type {Deps} from '#core'
-import {withoutReplay} from './replay.ts'
+import {disablePermissionReplay} from './replay.ts'
 
 /** Counts the queries on `deps.db` from now on. */
 export function countQueries(deps: Deps): {count(): number; reset(): void} {
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   let queries = 0
   const counting: KyselyPlugin = {
     transformQuery: ({node}) => node,

@@ -2,7 +2,7 @@
 
 import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
-import {describeEventType, describeValue, findTrailFieldLabel} from '#services/history'
+import {describeEventType, findTrailFieldLabel, formatAuditFieldValue} from '#services/history'
 
 /** The audit trail fields that are deliberately not shown in a record's history, each with the reason. */
 const unread: Record<string, string> = {
@@ -52,7 +52,7 @@ export function listUnlabelledEventFields({subject, before, after}: {subject: st
     fields.flatMap(([field, value]) => {
       if (field in unread || `${subject}.${field}` in unread) return []
       const label = findTrailFieldLabel(subject, field, translator(lang), kind)
-      const text = describeValue(field, value, lang, (other) => (kinds.get(other)?.names ? '…' : null), kind)
+      const text = formatAuditFieldValue(field, value, lang, (other) => (kinds.get(other)?.names ? '…' : null), kind)
       return [
         ...(label === null ? [`${lang} trail.fieldOf.${subject}.${field}`] : []),
         ...(text === undefined || isCode(field, text ?? '') ? [`${lang} trail.value.${field}: ${value}`] : []),

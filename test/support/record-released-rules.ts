@@ -7,9 +7,9 @@ import {allRuleSubjects} from './compliance/subjects.ts'
 import {git} from './git.ts'
 import {
   listRuleVocabulary,
+  loadReleasedRules,
   type ReleasedRule,
   type ReleasedRules,
-  releasedRules,
   releasedRulesPath,
 } from './released-rules.ts'
 
@@ -47,6 +47,6 @@ function readRulesBetween(previous: string, commit: string): ReleasedRule[] {
 
 const [commit = ''] = gitLines('rev-parse', 'HEAD')
 const rules = readUnseenRules(commit)
-const interim = format > 1 ? readRulesBetween(releasedRules(format - 1).commit, commit) : []
+const interim = format > 1 ? readRulesBetween(loadReleasedRules(format - 1).commit, commit) : []
 const release: ReleasedRules = {commit, rules, interim, vocabulary: listRuleVocabulary(allRuleSubjects)}
 writeFileSync(releasedRulesPath(format), brotliCompressSync(JSON.stringify(release)), {flag: 'wx'})

@@ -4,12 +4,12 @@
 // 3. add the format below. Every test that loops over formats then includes it.
 
 /** The number of each format's last migration. */
-export const lastMigrations = {1: '0041', 2: '0091', 3: '0145', 4: '0168'} as const
+export const lastMigrationByFormat = {1: '0041', 2: '0091', 3: '0145', 4: '0168'} as const
 
-export type ReleasedFormat = keyof typeof lastMigrations
+export type ReleasedFormat = keyof typeof lastMigrationByFormat
 
-export const releasedFormats = Object.keys(lastMigrations).map(Number) as ReleasedFormat[]
+export const releasedFormats = Object.keys(lastMigrationByFormat).map(Number) as ReleasedFormat[]
 
 /** The formats whose upgrade runs the migration with this number. */
-export const formatsBefore = (migration: string) =>
-  releasedFormats.filter((format) => lastMigrations[format] < migration)
+export const listFormatsBeforeMigration = (migration: string) =>
+  releasedFormats.filter((format) => lastMigrationByFormat[format] < migration)

@@ -17,7 +17,7 @@ export type ReleasedRules = {
 
 export const releasedRulesPath = (format: number) => `test/data/rules-${format}.json.br`
 
-export const releasedRules = (format: number): ReleasedRules =>
+export const loadReleasedRules = (format: number): ReleasedRules =>
   JSON.parse(brotliDecompressSync(readFileSync(releasedRulesPath(format))).toString())
 
 /** Lists every fact, coded value, term and argument that an office's own rule can name. */

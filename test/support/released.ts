@@ -8,15 +8,15 @@ import {newId} from '#lib'
 import {collectJobRunners, runNextJob} from '#services/jobs/run-job.ts'
 import {depsWithDatabase} from './app.ts'
 import {emptyDatabaseUrl} from './database.ts'
-import {exampleImageKeys} from './example.ts'
+import {exampleEncryptionKeys} from './example.ts'
 import {tempFolder} from './folder.ts'
-import {formatsBefore, type ReleasedFormat} from './released-formats.ts'
+import {listFormatsBeforeMigration, type ReleasedFormat} from './released-formats.ts'
 import {copyFileIntoServer} from './servers/copy-into-server.ts'
 
 /** The released formats for testing migrations up to 0145. Format 3 and later have already run those migrations. */
-export const earlyFormats = formatsBefore('0145')
+export const earlyFormats = listFormatsBeforeMigration('0145')
 
-export function releasedFile(t: ExecutionContext, format: ReleasedFormat) {
+export function unpackReleasedDatabaseFile(t: ExecutionContext, format: ReleasedFormat) {
   t.timeout(300_000)
   const folder = tempFolder(t)
   const file = join(folder, 'mukda.db')
@@ -30,8 +30,8 @@ export function releasedFile(t: ExecutionContext, format: ReleasedFormat) {
  * Opens the example database as an earlier release stored it, without upgrading it. A test can add rows in the old
  * schema before it runs the upgrade.
  */
-export async function releasedDatabase(t: ExecutionContext, format: ReleasedFormat): Promise<Deps['db']> {
-  const {file, embedded} = releasedFile(t, format)
+export async function openReleasedDatabase(t: ExecutionContext, format: ReleasedFormat): Promise<Deps['db']> {
+  const {file, embedded} = unpackReleasedDatabaseFile(t, format)
   const url = await emptyDatabaseUrl()
   if (url.startsWith('sqlite:')) return embedded
   const db = openDatabase(url)
@@ -51,7 +51,7 @@ export const longJobs = ['compliance.check', 'compliance.check-secret', 'complia
  */
 export async function upgradeTestDatabase(db: Deps['db'], wanted: string[] = []): Promise<Deps> {
   await migrate(db)
-  const deps = depsWithDatabase(db, {keys: exampleImageKeys})
+  const deps = depsWithDatabase(db, {keys: exampleEncryptionKeys})
   for (const module of deps.modules) await module.start?.(deps)
   const runners = new Map(
     [...collectJobRunners(deps)].filter(([kind]) => wanted.includes(kind) || !longJobs.includes(kind)),

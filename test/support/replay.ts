@@ -5,12 +5,12 @@ import {setImmediate as nextTurn} from 'node:timers/promises'
 import type {createApp} from '#app/app.ts'
 import {awaitPendingAccessRecords, type Deps} from '#core'
 import {authenticate} from '#services/accounts'
-import {routesOpenAcrossAgencies, routesRefusedByField} from './across-agencies.ts'
-import {addresses} from './addresses.ts'
+import {routesOpenAcrossAgencies, routesValidatingAgencyInForm} from './across-agencies.ts'
+import {accessByRoute} from './addresses.ts'
 import type {Interceptor, SendWithCookie, TestResponse} from './client.ts'
 import {createOtherAgencyIntruder, type Intruder, listIntruders} from './intruders.ts'
 import {writeRunRecord} from './records.ts'
-import {replayState, watchStatements, writtenTable} from './watch-statements.ts'
+import {parseWrittenTableName, replayState, watchStatements} from './watch-statements.ts'
 
 const prefixOf = (address: string) => address.split('/', 2).join('/')
 
@@ -19,7 +19,7 @@ const prefixOf = (address: string) => address.split('/', 2).join('/')
  * wins as it does in the router.
  */
 const patterns = Map.groupBy(
-  Object.keys(addresses)
+  Object.keys(accessByRoute)
     .sort((one, other) => one.split(':').length - other.split(':').length)
     .map((address) => ({address, pattern: new RegExp(`^${address.replace(/:\w+/g, '[^/]+')}$`)})),
   ({address}) => prefixOf(address),
@@ -32,8 +32,8 @@ const addressOf = (request: string) =>
  * Whether requests to a route are replayed as unauthorised users. Pages without a record id are not, because
  * `crawl.db.test.ts` opens them in every role.
  */
-export function isReplayed(address: string): boolean {
-  const may = addresses[address]
+export function isReplayedAsUnauthorisedUser(address: string): boolean {
+  const may = accessByRoute[address]
   const [isPost, hasRecord] = [address.startsWith('POST'), address.includes(':')]
   return may === 'everybody' ? isPost && hasRecord : may !== 'public' && (isPost || hasRecord)
 }
@@ -43,8 +43,8 @@ export function isReplayed(address: string): boolean {
  * record's page that every role may open.
  */
 const isLimitedToAgency = (address: string): boolean =>
-  addresses[address] !== 'public' &&
-  (isReplayed(address) || address.includes(':')) &&
+  accessByRoute[address] !== 'public' &&
+  (isReplayedAsUnauthorisedUser(address) || address.includes(':')) &&
   !routesOpenAcrossAgencies.has(address)
 
 /**
@@ -61,7 +61,7 @@ async function attempt({name, withSession}: Intruder, send: SendWithCookie): Pro
   replayState.isUnderWay = true
   return withSession(async (cookie) => {
     const tables = new Set<string>()
-    const stop = watchStatements((sql) => tables.add(writtenTable(sql) ?? 'session'))
+    const stop = watchStatements((sql) => tables.add(parseWrittenTableName(sql) ?? 'session'))
     const {status, location} = await send(cookie).finally(awaitPendingAccessRecords).finally(stop)
     // The administrator's page of an account redirects its owner to /account, which also counts as a refusal.
     const isRefused = status === 403 || status === 404 || (status === 302 && location === '/account')
@@ -91,7 +91,7 @@ const exempt = new WeakSet<Deps>()
  * Turns off the permission replay, for a test that extra requests would disturb, or in which a user legitimately does
  * more than the role allows.
  */
-export const withoutReplay = (deps: Deps): void => void exempt.add(deps)
+export const disablePermissionReplay = (deps: Deps): void => void exempt.add(deps)
 
 /**
  * Replaying requests as unauthorised users pauses after this many of the test's own requests are rejected in a row.
@@ -117,7 +117,7 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
 
   async function replayInOtherRoles(address: string, cookie: string, send: SendWithCookie): Promise<TestResponse> {
     const attempts: Attempt[] = []
-    const intruders = refusedInARow < sweepLength ? await listIntruders(deps, addresses[address]!, cookie) : []
+    const intruders = refusedInARow < sweepLength ? await listIntruders(deps, accessByRoute[address]!, cookie) : []
     for (const intruder of intruders)
       if (!proven.has(`${address} ${intruder.name}`)) attempts.push(await attempt(intruder, send))
     const answer = await send(cookie)
@@ -136,7 +136,8 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
     // extra requests would disturb.
     await nextTurn()
     if (underWay > 1) return send(cookie)
-    const sendOwn = () => (isReplayed(address) ? replayInOtherRoles(address, cookie, send) : send(cookie))
+    const sendOwn = () =>
+      isReplayedAsUnauthorisedUser(address) ? replayInOtherRoles(address, cookie, send) : send(cookie)
     const counterpart =
       isLimitedToAgency(address) &&
       refusedInARow < sweepLength &&
@@ -144,7 +145,8 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
     if (!counterpart || provenAcrossAgencies.has(`${address} ${counterpart.name}`)) return sendOwn()
     const tried = await attempt(counterpart, send)
     const answer = await sendOwn()
-    const isRefused = tried.isRefused || (routesRefusedByField.has(address) && [409, 422].includes(tried.status))
+    const isRefused =
+      tried.isRefused || (routesValidatingAgencyInForm.has(address) && [409, 422].includes(tried.status))
     if (tried.written.length > 0 || (isAccepted(answer) && !isRefused))
       throw new Error(
         `${address} must refuse another agency and write nothing, or be listed in across-agencies.ts: ${JSON.stringify(tried)}`,
@@ -158,7 +160,8 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
 
   return (request, cookie, send) => {
     const address = addressOf(request)
-    const isTried = cookie && address && (isReplayed(address) || isLimitedToAgency(address)) && !exempt.has(deps)
+    const isTried =
+      cookie && address && (isReplayedAsUnauthorisedUser(address) || isLimitedToAgency(address)) && !exempt.has(deps)
     underWay++
     return (isTried ? replay(address, cookie, send) : send(cookie)).finally(() => underWay--)
   }

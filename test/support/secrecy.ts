@@ -8,7 +8,7 @@ type People = {duties: Person[]; bars: Person[]; mentioned: string | null}
 
 export type DocketPage = {sections: {aside: {view: string; model: People}[]}}
 
-export const docketPeoplePanel = ({sections}: DocketPage): People =>
+export const findDocketPeoplePanel = ({sections}: DocketPage): People =>
   sections.aside.find(({view}) => view === 'integrity/docket/_people')?.model as People
 
 /** Returns the URL of the first form with this name that a docket's page offers, or an empty string. */

@@ -10,7 +10,7 @@ type Row = {href: string; items?: Row[]}
  * Finds the task on the Today page that links to `href`. Returns the task as a JSON string, or an empty string if there
  * is none.
  */
-export async function rowOpening(client: Client, href: string): Promise<string> {
+export async function findTodayTaskLinkingTo(client: Client, href: string): Promise<string> {
   const {queue, later} = (await client.getJson('/')).json()
   const rows: Row[] = [...queue, ...(later?.rows ?? [])]
   const found = rows.flatMap((row) => (row.items?.length ? row.items : row)).find((row) => row.href === href)

@@ -5,7 +5,7 @@ import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
 import {awaitPendingAccessRecords, type Deps} from '#core'
 import {newId} from '#lib'
-import {addresses} from './addresses.ts'
+import {accessByRoute} from './addresses.ts'
 import type {Client, TestResponse} from './app.ts'
 import {listTablesWithColumns} from './formats/tables.ts'
 
@@ -47,7 +47,9 @@ function difference(one: string, other: string): string {
   return `${one.slice(at, at + 200)} ≠ ${other.slice(at, at + 200)}`
 }
 
-const withoutIds = Object.keys(addresses).flatMap((address) => (/^GET [^:]*$/.test(address) ? address.slice(4) : []))
+const withoutIds = Object.keys(accessByRoute).flatMap((address) =>
+  /^GET [^:]*$/.test(address) ? address.slice(4) : [],
+)
 
 /** Pages that are not compared, because they change constantly or show the reader's own recent activity. */
 const unsteady = /^\/(health|account|jobs)$/
@@ -93,7 +95,7 @@ export async function snapshotAllPages(
   return pages
 }
 
-export const changedPages = (before: PageSnapshots, after: PageSnapshots): string[] =>
+export const describeChangedPages = (before: PageSnapshots, after: PageSnapshots): string[] =>
   [...after].flatMap(([key, answer]) => {
     const was = plain(before.get(key) as TestResponse)
     const is = plain(answer)
@@ -157,7 +159,7 @@ export async function findExistenceLeaks(
 ): Promise<string[]> {
   const people = Object.entries(outsiders)
   const wrong: string[] = []
-  const withIds = Object.keys(addresses).filter(
+  const withIds = Object.keys(accessByRoute).filter(
     (address) => address.includes(':') && (which === 'all' || ofDockets.test(address)),
   )
   for (const [nth, address] of withIds.entries()) {

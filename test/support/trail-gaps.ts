@@ -71,7 +71,7 @@ const isEmpty = (value: unknown) => value === null || value === '' || value === 
  * Starts watching all writes, and returns a function that lists the gaps in the audit trail. Each column is listed at
  * most once for inserts and once for updates.
  */
-export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise<() => TrailGaps> {
+export async function watchForAuditTrailGaps(deps: Pick<Deps, 'db' | 'listeners'>): Promise<() => TrailGaps> {
   const untold = new Map<string, Untold>()
   const unread = new Set<string>()
   await keepRows(deps)

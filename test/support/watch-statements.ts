@@ -35,5 +35,5 @@ export function watchStatements(listener: Listener): () => void {
   return () => listeners.delete(listener)
 }
 
-export const writtenTable = (sql: string): string | undefined =>
+export const parseWrittenTableName = (sql: string): string | undefined =>
   /^(?:insert (?:or \w+ )?into|update|delete from) ["`]?(\w+)/.exec(sql)?.[1]

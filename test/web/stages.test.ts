@@ -1,6 +1,6 @@
 import test from 'ava'
 import {translator} from '#core'
-import {docketStages} from '#modules/integrity/docket/docket.page.ts'
+import {buildDocketProgressIndicator} from '#modules/integrity/docket/docket.page.ts'
 import type {Dossier} from '#modules/integrity/docket/dossier.ts'
 import {buildStageProgress} from '#web'
 
@@ -30,7 +30,7 @@ test('the progress indicator of a complaint case does not show a skipped stage a
     steps: [{kind: 'finding-received', onDay: '2027-01-05', details: {}}],
   } as unknown as Dossier
   t.deepEqual(
-    docketStages(dossier, 'en', translator('en')).map(({label, done}) => [label, done]),
+    buildDocketProgressIndicator(dossier, 'en', translator('en')).map(({label, done}) => [label, done]),
     [
       ['Intake and screening', true],
       ['Consideration', false],

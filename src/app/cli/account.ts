@@ -8,7 +8,7 @@ import {
   getRoleScopeKind,
   grantRole,
   newAccountFields,
-  resetFactor,
+  resetSecondFactors,
 } from '#services/accounts'
 import {field, parseFields} from '#web'
 import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
@@ -118,7 +118,7 @@ function reset(args: string[]): Promise<ExitCode> {
   return withDeps<ExitCode>(async (deps, caller) => {
     const accountId = await findOpenAccountId(deps.db, name)
     if (!accountId) throw new UsageError('noAccount', {name})
-    const {waits} = await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, why, values))
+    const {waits} = await transact(deps, caller, (tx) => resetSecondFactors(deps, tx, accountId, why, values))
     printResult(values.json, {account: name, waits}, () => [t(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
     return 0
   })

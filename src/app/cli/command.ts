@@ -97,7 +97,7 @@ const hasOldData = async ({db}: Deps): Promise<boolean> =>
  * Runs `read` like `withDeps`, but does not migrate older data. For read-only commands that can handle any version's
  * data.
  */
-export const withoutUpgrade = <T>(read: (deps: Deps) => Promise<T>): Promise<T> => withDeps(read, {onOldData: read})
+export const withUnmigratedDeps = <T>(read: (deps: Deps) => Promise<T>): Promise<T> => withDeps(read, {onOldData: read})
 
 /** Prints a command's result: one JSON document with `--json`, and otherwise human-readable lines. */
 export function printResult(json: boolean | undefined, document: unknown, lines: () => string[]): void {
@@ -113,7 +113,7 @@ export const lang: Lang = loadEnvironment().MUKDA_LANG === 'en' ? 'en' : 'th'
 export const t = translator(lang)
 
 /** Formats a refusal as its message followed by one line per validation error. */
-export const refusalLines = (refusal: Refusal): string[] => [
+export const formatRefusalLines = (refusal: Refusal): string[] => [
   t(refusal.reason.key, refusal.reason.values),
   ...refusal.problems.map(({field, message}) => `  ${field}: ${t(message.key, message.values)}`),
 ]

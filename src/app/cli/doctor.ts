@@ -1,5 +1,5 @@
 import {type CheckStatus, needsAttention, runHealthChecks, statusOfCheck} from '#services/health'
-import {type Command, type ExitCode, lang, printResult, readArgs, withoutUpgrade} from './command.ts'
+import {type Command, type ExitCode, lang, printResult, readArgs, withUnmigratedDeps} from './command.ts'
 
 const symbols: Record<CheckStatus, string> = {ok: '✓', warning: '!', unchecked: '?', pending: '–', fault: '✗'}
 
@@ -7,7 +7,7 @@ export const doctorCommand: Command = {
   usage: {doctor: 'doctor'},
   run(args) {
     const {values} = readArgs(args, {})
-    return withoutUpgrade<ExitCode>(async (deps) => {
+    return withUnmigratedDeps<ExitCode>(async (deps) => {
       const checks = await runHealthChecks(deps, lang)
       printResult(values.json, checks, () =>
         checks.map((check) => `${symbols[statusOfCheck(check)]} ${check.name}: ${check.message}`),

@@ -1,4 +1,4 @@
-import {forecastReport} from '#modules/compliance'
+import {calculateBreachForecast} from '#modules/compliance'
 import {addYears} from '#thai'
 import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 
@@ -17,7 +17,7 @@ export const forecastCommand: Command = {
       const asOf = from ?? deps.clock.today()
       if (until < asOf || until > addYears(asOf, maxForecastYears))
         throw new UsageError('until', {option: '--until', asOf})
-      const found = await forecastReport(deps, until, {asOf, caller})
+      const found = await calculateBreachForecast(deps, until, {asOf, caller})
       const breaches = found.map(({ruleId, subject, subjectId, breachedOn, missed}) => ({
         rule: ruleId,
         subject,

@@ -9,7 +9,7 @@ import {conflict} from '#lib'
 import {checkFileSize} from '#lib/sheets'
 import type {ImportAnswers} from '#lib/tables'
 import {findRootUnitId} from '#modules/compliance'
-import {findUnitByName, type ImportReport, importOfficials, importUnits, shippedUnits} from '#modules/personnel'
+import {exampleUnitsCsvUrl, findUnitByName, type ImportReport, importOfficials, importUnits} from '#modules/personnel'
 import type {QuestionView} from '#services/imports'
 import {type Command, lang, printError, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
 
@@ -115,7 +115,7 @@ export const seedCommand: Command = {
   usage: {'seed [FILE] [--answers FILE]': 'seed'},
   async run(args) {
     const {positionals, values} = readArgs(args, {answers: {type: 'string'}})
-    const bytes = await fileBytes(positionals[0] ?? fileURLToPath(shippedUnits))
+    const bytes = await fileBytes(positionals[0] ?? fileURLToPath(exampleUnitsCsvUrl))
     const answers = await readAnswersFile(values.answers)
     const report = await withDeps(async (deps, caller) => {
       if (!positionals[0] && (await isAnotherProvince(deps))) throw conflict('cli.otherProvince')

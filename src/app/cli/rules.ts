@@ -8,9 +8,9 @@ import {
   evalRules,
   listRules,
   loadCatalogue,
-  outcomeName,
   type RefusedEvaluation,
   testRules,
+  toDisplayedOutcome,
 } from '#core/rules/engine'
 import type {Message} from '#lib'
 import {modules} from '../modules.ts'
@@ -93,7 +93,7 @@ async function evaluate(
 const formatEvaluation = (one: CompletedEvaluation | RefusedEvaluation): string =>
   'error' in one
     ? `${one.rule}: ${one.error}`
-    : `${one.rule}: ${t(`outcome.${outcomeName(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
+    : `${one.rule}: ${t(`outcome.${toDisplayedOutcome(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
 
 function read(file: string): string {
   try {

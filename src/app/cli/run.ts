@@ -1,7 +1,7 @@
 import {ConfigError, cliCommand, demoCommand, langs} from '#core'
 import {Refusal} from '#lib'
 import {assertGregorianClock} from '#services/health'
-import {type Command, type ExitCode, printError, refusalLines, t, UsageError} from './command.ts'
+import {type Command, type ExitCode, formatRefusalLines, printError, t, UsageError} from './command.ts'
 import {commands} from './commands.ts'
 
 // Make every file that a command creates readable only by the current user.
@@ -31,7 +31,7 @@ async function main([name, ...args]: string[]): Promise<ExitCode> {
 function reportError(error: unknown, command: Command): ExitCode {
   if (error instanceof UsageError) return reportUsageError(error.message, [command])
   if (error instanceof ConfigError) for (const line of error.wrong) printError(line)
-  else if (error instanceof Refusal) for (const line of refusalLines(error)) printError(line)
+  else if (error instanceof Refusal) for (const line of formatRefusalLines(error)) printError(line)
   else printError((error as Error).message || String(error))
   return error instanceof ConfigError ? 2 : 1
 }

@@ -6,15 +6,24 @@ import {replaceFile} from '#lib'
 import {decodeText} from '#lib/sheets'
 import {
   isKnownSeal,
-  leafText,
   maxSealTextLength,
   parseSealReference,
-  sealText,
   sealTrail,
+  serialiseMerkleLeaf,
+  serialiseTrailSeal,
   type TrailVerification,
   verifyTrail,
 } from '#services/seals'
-import {type Command, type ExitCode, printResult, readArgs, t, UsageError, withDeps, withoutUpgrade} from './command.ts'
+import {
+  type Command,
+  type ExitCode,
+  printResult,
+  readArgs,
+  t,
+  UsageError,
+  withDeps,
+  withUnmigratedDeps,
+} from './command.ts'
 import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 export const trailCommand: Command = {
@@ -40,7 +49,7 @@ async function verify(args: string[]): Promise<ExitCode> {
   // Reject a seal file passed without `--against`, because the user would wrongly assume that it was checked.
   if (positionals.length > 0) throw new UsageError('tooMany', {said: positionals.join(' ')})
   const options = values.against === undefined ? {} : {against: await readSealFile(values.against)}
-  return report(await withoutUpgrade((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
+  return report(await withUnmigratedDeps((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
 }
 
 async function readSealFile(file: string) {
@@ -57,7 +66,7 @@ async function seal(file: string, json?: boolean): Promise<ExitCode> {
   const {number, events, root, sealedAt, since} = await withDeps(async (deps) => {
     await protectExistingFile(file, () => isEarlierSeal(deps, file), 'cli.notReplaced.trail')
     const newest = await sealTrail(deps)
-    await replaceFile(file, (temporaryFile) => writeFile(temporaryFile, sealText(newest)))
+    await replaceFile(file, (temporaryFile) => writeFile(temporaryFile, serialiseTrailSeal(newest)))
     return newest
   })
   printResult(json, {events, root, sealedAt, number, sealedSince: since}, () => [
@@ -72,7 +81,8 @@ async function exportTrail(file: string, json?: boolean): Promise<ExitCode> {
     return replaceFile(file, async (temporaryFile) => {
       const out = await open(temporaryFile, 'wx')
       const verification = await verifyTrail(deps, {
-        onSeal: (each, leaves) => out.appendFile([...leaves.map(leafText), sealText(each)].join('\n')),
+        onSeal: (each, leaves) =>
+          out.appendFile([...leaves.map(serialiseMerkleLeaf), serialiseTrailSeal(each)].join('\n')),
       }).finally(() => out.close())
       // The audit trail only grows, so a new export should begin with the whole content of the previous one. If it does
       // not, the trail was altered, and the previous export must be kept as evidence.

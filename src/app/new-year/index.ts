@@ -1,7 +1,7 @@
 // The checklist for the new fiscal year: one page with each role's steps, linked from the Today page from August to
 // December.
 import type {Module} from '#core'
-import {countTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks} from '#services/tasks'
 import {monthOf} from '#thai'
 import {loadNewYearSteps} from './steps.store.ts'
 
@@ -11,7 +11,9 @@ const newYearTasks: ReadTasks = async (deps, caller) => {
   if (monthOf(deps.clock.today()) < august) return []
   const {year, steps} = await loadNewYearSteps(deps, caller)
   const open = steps.filter(({state}) => state === 'open').length
-  return countTask('newYear.task', open, '/new-year', {about: {key: 'newYear.about', values: {year: String(year)}}})
+  return buildSummaryTask('newYear.task', open, '/new-year', {
+    about: {key: 'newYear.about', values: {year: String(year)}},
+  })
 }
 
 export const newYear: Module = {

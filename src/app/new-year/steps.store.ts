@@ -1,8 +1,18 @@
 // The checklist steps for a new fiscal year. Steps are not ticked manually; each status is derived from the records
 // that the user maintains.
 
-import {type Action, anyTable, type Caller, can, canSome, type Deps, type Subject, type TableName, visible} from '#core'
-import {auditUnits, loadPlanningProgress} from '#modules/audit'
+import {
+  type Action,
+  asUntypedDatabase,
+  type Caller,
+  can,
+  canSome,
+  type Deps,
+  type Subject,
+  type TableName,
+  visible,
+} from '#core'
+import {listOpenAuditUnits, loadPlanningProgress} from '#modules/audit'
 import {areFinalReportsSent, countAgreementRenewals} from '#modules/performance'
 import {handoverTasks} from '#modules/personnel'
 import {filterActionableTasks} from '#services/tasks'
@@ -25,7 +35,7 @@ function createRowCheck<S extends Subject>(
   table: TableName,
 ) {
   if (!canSome(ability, action, subject)) return null
-  const rows = anyTable(deps.db)
+  const rows = asUntypedDatabase(deps.db)
     .selectFrom(table as 'any')
     .select('id')
     .where(visible(ability, action, subject, table))
@@ -49,7 +59,7 @@ const step = (name: string, href: string, isDone: boolean | undefined, number = 
 
 async function planSteps({deps: {db, clock}, caller: {ability}, year}: StepContext): Promise<Step[]> {
   if (!canSome(ability, 'draft', 'AnnualAuditPlan')) return []
-  const unit = (await auditUnits(db)).find(({id}) => can(ability, 'draft', 'AnnualAuditPlan', {unitId: id}))
+  const unit = (await listOpenAuditUnits(db)).find(({id}) => can(ability, 'draft', 'AnnualAuditPlan', {unitId: id}))
   if (!unit) return []
   const {planId, state, undecided, isDrafted, isRiskConcluded, isPublished} = await loadPlanningProgress(
     db,

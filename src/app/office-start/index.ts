@@ -1,13 +1,13 @@
 import type {Module} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
-import {defineTaskSource, whoCan} from '#services/tasks'
+import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {setupSteps, setupTasks} from './setup-steps.ts'
 
-export const officeStart: Module = {
+export const officeSetupModule: Module = {
   name: 'start',
   pages: {under: ['start'], read: async () => (await import('./office-start.routes.ts')).officeSetupRoutes},
   firstSteps: setupSteps,
-  tasks: [defineTaskSource(whoCan('read', 'Health'), setupTasks)],
+  tasks: [defineTaskSource(audienceWithPermission('read', 'Health'), setupTasks)],
   listeners: [
     {
       hears: ['Setting'],

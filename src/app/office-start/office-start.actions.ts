@@ -2,8 +2,8 @@ import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {seedUnits} from '#modules/personnel'
-import {openRegister, provinceName, unusedRegisters} from '#services/registers'
-import {changeSettings, optionalModules, settingRows} from '#services/settings'
+import {listUnusedRegisters, provinceName, setInitialRegisterNumber} from '#services/registers'
+import {changeSettings, listSettingVersions, optionalModules} from '#services/settings'
 import type {Day} from '#thai'
 import {lastNumberFieldName, type OfficeSetupInput} from './office-start.fields.ts'
 
@@ -13,8 +13,8 @@ import {lastNumberFieldName, type OfficeSetupInput} from './office-start.fields.
  */
 export async function loadOfficeSetupState(db: Reader, today: Day) {
   const provinceId = await findRootUnitId(db)
-  const registers = await unusedRegisters(db, provinceId, today)
-  const version = registers.reduce((sum, register) => sum + register.version, (await settingRows(db)).length)
+  const registers = await listUnusedRegisters(db, provinceId, today)
+  const version = registers.reduce((sum, register) => sum + register.version, (await listSettingVersions(db)).length)
   return {provinceId, registers, version}
 }
 
@@ -38,11 +38,11 @@ export async function saveOfficeSetup(tx: Tx, input: OfficeSetupInput, version: 
     'records.office': input.recordsBegin ?? '',
     'modules.off': optionalModules.filter((name) => !input.modules.includes(name)),
   }
-  const isSetUp = (await settingRows(tx.db)).length === 0
+  const isSetUp = (await listSettingVersions(tx.db)).length === 0
   await changeSettings(tx, 'ข้อมูลเริ่มต้นของสำนักงาน (setting up the office)', values, {isSetUp})
   for (const {key: code, last} of input.lastNumbers)
     if (last !== null && last !== before.registers.find((register) => register.code === code)?.lastNumber)
-      await openRegister(tx, provinceId, {code, lastNumber: last, field: lastNumberFieldName(code)})
+      await setInitialRegisterNumber(tx, provinceId, {code, lastNumber: last, field: lastNumberFieldName(code)})
 }
 
 /** Creates the province as the root unit, which owns the number registers. The other units are added below it later. */

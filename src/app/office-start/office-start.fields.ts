@@ -2,11 +2,14 @@ import type {Problem} from '#lib'
 import {moduleDependencies, optionalModules, settingFieldLabels} from '#services/settings'
 import type {Day, Lang} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
 export const lastNumberFieldName = (code: string): string => `last-${code}`
 
-export function lastNumberRows(registers: readonly {code: string; nameTh: string; nameEn: string}[], lang: Lang) {
+export function buildLastIssuedNumberFields(
+  registers: readonly {code: string; nameTh: string; nameEn: string}[],
+  lang: Lang,
+) {
   const names = new Map(registers.map(({code, nameTh, nameEn}) => [code, lang === 'th' ? nameTh : nameEn]))
   return field.rows({
     keys: [...names.keys()],
@@ -22,13 +25,13 @@ export function lastNumberRows(registers: readonly {code: string; nameTh: string
 }
 
 export const officeSetupFields = {
-  province: field.omissible(field.text(80, {help: true})),
+  province: field.asRemovableField(field.text(80, {help: true})),
   office: field.text(120, {help: true, optional: true}),
   address: field.text(200, {...settingFieldLabels('office.address'), optional: true}),
   phone: field.text(60, {...settingFieldLabels('office.phone'), kind: 'tel', optional: true}),
   letterPrefix: field.text(40, {help: true, width: 'medium'}),
   places: field.textarea(20_000, {...settingFieldLabels('centre.places'), rows: 6, optional: true}),
-  lastNumbers: lastNumberRows([], 'th'),
+  lastNumbers: buildLastIssuedNumberFields([], 'th'),
   recordsBegin: field.date({...settingFieldLabels('records.office'), optional: true}),
   modules: field.checkboxes(optionalModules, 'setting.module', {help: true, optional: true, width: 'medium'}),
 }
@@ -37,7 +40,10 @@ export type OfficeSetupInput = Input<typeof officeSetupFields>
 export function validateOfficeSetup({recordsBegin, modules = []}: Partial<OfficeSetupInput>, today: Day): Problem[] {
   const lacking = modules.flatMap((name) => {
     const needed = moduleDependencies[name]
-    return needed && !modules.includes(needed) ? [problemAt('modules', `start.needs.${needed}`)] : []
+    return needed && !modules.includes(needed) ? [buildFieldError('modules', `start.needs.${needed}`)] : []
   })
-  return [...(recordsBegin && recordsBegin > today ? [problemAt('recordsBegin', 'start.notYet')] : []), ...lacking]
+  return [
+    ...(recordsBegin && recordsBegin > today ? [buildFieldError('recordsBegin', 'start.notYet')] : []),
+    ...lacking,
+  ]
 }

@@ -4,20 +4,25 @@ import {forbidden} from '#lib'
 import {
   isSettingStored,
   listDisabledModules,
+  officeSetupPath,
   optionalModules,
   readSettings,
   settingKeys,
-  startPath,
 } from '#services/settings'
 import {type DefinePages, formGroup} from '#web'
 import {loadOfficeSetupState, saveOfficeSetup} from './office-start.actions.ts'
-import {lastNumberFieldName, lastNumberRows, officeSetupFields, validateOfficeSetup} from './office-start.fields.ts'
+import {
+  buildLastIssuedNumberFields,
+  lastNumberFieldName,
+  officeSetupFields,
+  validateOfficeSetup,
+} from './office-start.fields.ts'
 import {standardUnitsRoutes} from './standard-units.routes.ts'
 
 export const officeSetupRoutes: DefinePages = (router, deps) => {
   standardUnitsRoutes(router, deps)
   formGroup(router, deps, {messages: 'start'})('start', {
-    path: startPath,
+    path: officeSetupPath,
     load(ctx) {
       if (!can(ctx.state.caller.ability, 'change', 'Setting', {})) throw forbidden()
       return loadOfficeSetupState(deps.db, deps.clock.today())
@@ -25,7 +30,7 @@ export const officeSetupRoutes: DefinePages = (router, deps) => {
     fields: officeSetupFields,
     adapt: ({provinceId, registers}, ctx) => ({
       ...(provinceId !== null && {province: null}),
-      lastNumbers: lastNumberRows(registers, ctx.state.lang),
+      lastNumbers: buildLastIssuedNumberFields(registers, ctx.state.lang),
     }),
     values: async ({registers}) => ({
       ...(await storedValues(deps)),

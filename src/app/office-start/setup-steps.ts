@@ -2,11 +2,11 @@
 import {type Ability, can, type Deps} from '#core'
 import {hasUnits} from '#modules/personnel'
 import {listRoleHolderIds} from '#services/accounts'
-import {findLastBackupTime, isKeyCopied} from '#services/backup'
-import {isSettingStored, startPath} from '#services/settings'
-import type {FirstSteps, ReadTasks} from '#services/tasks'
+import {findLastBackupTime, isKeyFileCopyConfirmed} from '#services/backup'
+import {isSettingStored, officeSetupPath} from '#services/settings'
+import type {ReadTasks, SetupChecklist} from '#services/tasks'
 
-export const standardUnitsPath = `${startPath}/units`
+export const standardUnitsPath = `${officeSetupPath}/units`
 
 const newAccountPath = '/accounts/new'
 
@@ -19,7 +19,7 @@ async function readSteps({db, clock, config}: Deps, ability: Ability) {
   const today = clock.today()
   const [isNamed, isCopied, backup, areUnitsThere, heads, administrators] = await Promise.all([
     isSettingStored(db, 'office.name'),
-    isKeyCopied(db),
+    isKeyFileCopyConfirmed(db),
     findLastBackupTime(db),
     hasUnits(db),
     listRoleHolderIds(db, 'hr-head', today),
@@ -27,7 +27,7 @@ async function readSteps({db, clock, config}: Deps, ability: Ability) {
   ])
   const backupLabel = config.backupDir ? 'health.first.backupNow' : 'health.first.backup'
   return [
-    {label: 'health.first.office', about: 'start.step.office', href: startPath, isDone: isNamed},
+    {label: 'health.first.office', about: 'start.step.office', href: officeSetupPath, isDone: isNamed},
     {label: 'health.first.key', about: 'start.step.key', href: '/health', isDone: isCopied},
     {label: backupLabel, about: 'start.step.backup', href: '/health', isDone: backup !== null},
     {label: 'personnel.first.units', about: 'start.step.units', href: standardUnitsPath, isDone: areUnitsThere},
@@ -41,7 +41,7 @@ async function readSteps({db, clock, config}: Deps, ability: Ability) {
   ]
 }
 
-export const setupSteps = async (ability: Ability, deps: Deps): Promise<FirstSteps> => ({
+export const setupSteps = async (ability: Ability, deps: Deps): Promise<SetupChecklist> => ({
   title: 'start.step.title',
   steps: await readSteps(deps, ability),
 })

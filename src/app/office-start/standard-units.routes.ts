@@ -4,12 +4,12 @@ import {conflict, forbidden} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {isGroup, seedUnits} from '#modules/personnel'
 import {provinceName} from '#services/registers'
-import {readSetting, startPath} from '#services/settings'
+import {officeSetupPath, readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {field, formGroup, type Routes} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {standardUnitsPath} from './setup-steps.ts'
-import {parseDistrictNames, standardUnits} from './standard-units.ts'
+import {buildStandardUnits, parseDistrictNames} from './standard-units.ts'
 
 const maxDistrictLength = 30
 
@@ -30,7 +30,7 @@ export function standardUnitsRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
       return {province: await findProvince(db, clock.today())}
     },
-    elsewhere: ({province}) => (province ? null : {location: startPath, flash: {key: 'start.provinceFirst'}}),
+    elsewhere: ({province}) => (province ? null : {location: officeSetupPath, flash: {key: 'start.provinceFirst'}}),
     fields: {districts: field.textarea(2000, {help: true, rows: 4, optional: true})},
     values: async () => ({
       districts: parseDistrictNames(await readSetting(db, 'centre.places', clock.today())).join('\n'),
@@ -38,19 +38,19 @@ export function standardUnitsRoutes(router: Routes, deps: Deps): void {
     lead: ({province}) => ({province: province?.name ?? ''}),
     view: 'standard-units',
     async model({province}, {page}) {
-      const units = province ? await standardUnits({...province, districts: []}) : []
+      const units = province ? await buildStandardUnits({...province, districts: []}) : []
       const offices = units.filter((unit) => unit.parent !== null && !isGroup(unit))
       const groupsOf = (office: string) => units.filter(({parent}) => parent === office).map(({name}) => name)
       return {...(await page()), offices: offices.map(({name}) => ({name, groups: groupsOf(name).join(' · ')}))}
     },
     check: ({districts}) =>
       typedDistricts(districts).some(({length}) => length > maxDistrictLength)
-        ? [problemAt('districts', 'start.districtTooLong', {most: maxDistrictLength})]
+        ? [buildFieldError('districts', 'start.districtTooLong', {most: maxDistrictLength})]
         : [],
     async run(tx, _, {districts}) {
       const province = await findProvince(tx.db, tx.today)
       if (!province) throw conflict('start.provinceFirst')
-      return seedUnits(tx, await standardUnits({...province, districts: typedDistricts(districts)}))
+      return seedUnits(tx, await buildStandardUnits({...province, districts: typedDistricts(districts)}))
     },
     redirect: () => '/',
     flash: ({added}) => ({key: 'start.form.units.said', values: {count: added}}),

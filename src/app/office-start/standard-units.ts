@@ -1,6 +1,6 @@
 // The standard units of a province, taken from the built-in unit table and renamed for the office's province.
 import {readFile} from 'node:fs/promises'
-import {parseUnitsCsv, shippedUnits} from '#modules/personnel'
+import {exampleUnitsCsvUrl, parseUnitsCsv} from '#modules/personnel'
 import {cleanText} from '#thai'
 
 /** The names of districts, from a text with one district on each line. Subdistricts may follow a district's name. */
@@ -25,8 +25,8 @@ type Province = {name: string; letterPrefix: string; districts: readonly string[
  * Builds the unit rows for `seedUnits`, starting with the province. If the province's two-letter code is unknown,
  * abbreviations get no suffix.
  */
-export async function standardUnits({name: province, letterPrefix, districts}: Province) {
-  const shipped = parseUnitsCsv(await readFile(shippedUnits))
+export async function buildStandardUnits({name: province, letterPrefix, districts}: Province) {
+  const shipped = parseUnitsCsv(await readFile(exampleUnitsCsvUrl))
   const shippedProvince = shipped.find(({kind}) => kind === 'province')?.name ?? ''
   const letters = /^[ก-ฮ]{2}(?![ก-๎])/.exec(letterPrefix)?.[0] ?? ''
   const renamed = (name: string) => name.replace(shippedProvince, () => province)

@@ -15,7 +15,7 @@ declare module '../db/database.ts' {
  * Stores a fingerprint of the keys at the first start and compares it at every later start.
  * @throws Error with advice if the database was written with other keys
  */
-export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
+export async function registerOrVerifyKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
   if (!(await findKeyFingerprint(db))) await insertKeyFingerprint(db, blindIndex(keys, 'installation', 'keys'))
   await assertKeysMatchDatabase(db, keys, secretFile)
 }

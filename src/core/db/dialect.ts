@@ -16,11 +16,11 @@ import {openCache} from './cache.ts'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import {type Lockable, replicateRowLocks} from './mysql/cluster.ts'
-import {inCluster, serverDialect} from './mysql/dialect.ts'
+import {createMysqlDialect, inCluster} from './mysql/dialect.ts'
 import {isHostUnavailableError} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
 import {directReaders, rawQuery} from './raw-query.ts'
-import {type connectSqlite, embeddedDialect} from './sqlite/dialect.ts'
+import {type connectSqlite, createSqliteDialect} from './sqlite/dialect.ts'
 import {trackTableChanges} from './table-changes.ts'
 
 export {withoutQueryTimeout}
@@ -32,7 +32,8 @@ import {withAtomicTransactions} from './whole-transactions.ts'
 export function openDatabase(url: string, open?: typeof connectSqlite): Kysely<Database> {
   const file = url.startsWith('sqlite:') ? url.slice('sqlite:'.length) : null
   if (file !== null) makePrivateFolder(dirname(file))
-  const {dialect, read} = file === null ? {dialect: serverDialect(url), read: null} : embeddedDialect(file, open)
+  const {dialect, read} =
+    file === null ? {dialect: createMysqlDialect(url), read: null} : createSqliteDialect(file, open)
   const changes = trackTableChanges({
     read: (text, values) => rawQuery(db, text, values),
     overwriting: (columns) => buildUpsertClause(db, 'id', columns),
@@ -102,7 +103,7 @@ export const isDatabaseUnavailable = (error: unknown): boolean => {
 }
 
 /** Advice for a server on which only privileged users may create triggers; null for any other error. */
-export const triggerAdvice = (error: unknown): string | null =>
+export const explainTriggerPrivilegeError = (error: unknown): string | null =>
   asDriverError(error).errno === 1419
     ? 'The database refuses to create triggers (error 1419). Either set log_bin_trust_function_creators=1 on the server ' +
       '(on MySQL: SET PERSIST log_bin_trust_function_creators = 1), or give MIGRATION_DATABASE_URL a user with the SUPER privilege. Example: ' +

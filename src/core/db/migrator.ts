@@ -6,7 +6,7 @@ import {InsertQueryNode, type Kysely, type KyselyPlugin, sql} from 'kysely'
 import type {Migration} from 'kysely/migration'
 import {migrateAtomically} from './atomic-migration.ts'
 import type {Database} from './database.ts'
-import {isMissingTableError, triggerAdvice, withoutQueryTimeout} from './dialect.ts'
+import {explainTriggerPrivilegeError, isMissingTableError, withoutQueryTimeout} from './dialect.ts'
 import {databaseVersion, validateDatabaseVersion} from './measure.ts'
 import {isRestoring, type RenewLease, withMigrationLease} from './migration-lease.ts'
 
@@ -139,6 +139,6 @@ const replaceJobs: KyselyPlugin = {
 }
 
 const withTriggerAdvice = (error: unknown): unknown => {
-  const advice = triggerAdvice(error)
+  const advice = explainTriggerPrivilegeError(error)
   return advice ? new Error(advice, {cause: error}) : error
 }

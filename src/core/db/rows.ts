@@ -5,10 +5,10 @@ import type {Database, Reader, Writer} from './database.ts'
 export type TableName = keyof Database & string
 
 /** Casts the database to a loosely typed one, for queries whose table is known only at run time. */
-export const anyTable = (db: Reader) => db as unknown as Kysely<{any: Record<string, unknown>}>
+export const asUntypedDatabase = (db: Reader) => db as unknown as Kysely<{any: Record<string, unknown>}>
 
 export const rowById = <T extends TableName>(db: Reader, table: T, id: string) =>
-  anyTable(db)
+  asUntypedDatabase(db)
     .selectFrom(table as 'any')
     .selectAll()
     .where('id', '=', id)
@@ -21,7 +21,7 @@ export const updateRow = <T extends TableName>(
   row: {id: string},
   changes: Partial<Database[T]>,
 ) =>
-  anyTable(db)
+  asUntypedDatabase(db)
     .updateTable(table as 'any')
     .set({...changes, ...('version' in row ? {version: Number(row.version) + 1} : {})})
     .where('id', '=', row.id)

@@ -2,7 +2,7 @@
 import type {Day} from '#thai'
 import {
   evaluateConditionWith,
-  isParameter,
+  isParameterReference,
   listRuleComparisons,
   type RuleComparison,
   type RuleCondition,
@@ -46,7 +46,7 @@ export function breachState(
  * `stated` holds the values that the message does mention. Returns the failed date comparison for each such action.
  * Messages often omit the completion date, because the same text is used while the action is still outstanding.
  */
-export function listUnstatedLateDates(
+export function listLateDatesMissingFromMessage(
   rule: Rule,
   evaluation: Breach,
   stated: readonly RecordedFactValue[],
@@ -121,4 +121,4 @@ const isExceeded = ({fact, operator, actual, expected}: EvaluationReason): boole
  */
 const isTimeLimit = ({dueOn}: RuleVersion, {operator, value}: RuleComparison): boolean =>
   dateLimits.includes(operator) ||
-  (isParameter(value) && dueOn.some(({day}) => Object.values(day.params ?? {}).includes(value.parameter)))
+  (isParameterReference(value) && dueOn.some(({day}) => Object.values(day.params ?? {}).includes(value.parameter)))

@@ -19,7 +19,7 @@ export type RuleCondition = {all: readonly RuleCondition[]} | {any: readonly Rul
  * One way to calculate a date in a rule, such as its deadline. A rule lists several of these, and the first whose
  * `when` condition is true supplies the date.
  */
-export type RuleDateStep = {when?: RuleCondition; day: FactReference}
+export type ConditionalRuleDate = {when?: RuleCondition; day: FactReference}
 
 /** The comparisons within a condition, in the order of the file. */
 export function listRuleComparisons(condition: RuleCondition): RuleComparison[] {
@@ -34,17 +34,17 @@ export function evaluateConditionWith(condition: RuleCondition, answer: (leaf: R
   return 'any' in condition ? condition.any.some((each) => evaluateConditionWith(each, answer)) : answer(condition)
 }
 
-export const isReference = (operand: Operand): operand is FactReference =>
+export const isFactReference = (operand: Operand): operand is FactReference =>
   typeof operand === 'object' && operand !== null && 'fact' in operand
 
-export const isParameter = (operand: Operand): operand is {parameter: string} =>
+export const isParameterReference = (operand: Operand): operand is {parameter: string} =>
   typeof operand === 'object' && operand !== null && 'parameter' in operand
 
 type Terms = Readonly<Record<string, RuleTerm>>
 
 /** The facts a comparison depends on, including those its terms are computed from. */
 export function listReferencedFacts({value, ...left}: {value?: Operand} & FactReference, terms: Terms): string[] {
-  const right = value !== undefined && isReference(value) ? listReferencedFacts(value, terms) : []
+  const right = value !== undefined && isFactReference(value) ? listReferencedFacts(value, terms) : []
   return [...expandReference(left, terms), ...right]
 }
 

@@ -9,28 +9,27 @@ export {
   type ReportCatalogueProblem,
 } from './catalogue-problem.ts'
 export {
+  type ConditionalRuleDate,
   evaluateConditionWith,
   type FactReference,
-  isParameter,
-  isReference,
+  isFactReference,
+  isParameterReference,
   listReferencedFacts,
   listRuleComparisons,
   type Operand,
   type RuleComparison,
   type RuleCondition,
-  type RuleDateStep,
   type TermArgument,
 } from './condition.ts'
 export {percentRoundedDown} from './decimal.ts'
 export type {Evaluation, EvaluationReason, MissingRuleData} from './evaluation.ts'
-export type {LawNumbers} from './law-numbers.ts'
-export {type Occurrence, occurrenceFacts} from './occurrence.ts'
+export type {RuleParametersAndEvaluator} from './law-numbers.ts'
+export {type Occurrence, recurringDutyDateFields} from './occurrence.ts'
 export {
   type Certainty,
-  casesSchema,
   isUnconfirmedCertainty,
+  listRuleDateCalculations,
   listVersionConditions,
-  listVersionDateSteps,
   type Outcome,
   type Rule,
   type RuleCase,
@@ -43,12 +42,13 @@ export {
   ruleOutcomes,
   ruleSchema,
   ruleSeverities,
+  ruleTestCasesSchema,
   type Severity,
 } from './rule.ts'
 export {
   type FactChangeDate,
-  type ResolvingForm,
-  type ResolvingFormContext,
+  type FormToFixBreach,
+  type FormToFixBreachContext,
   type RuleRecord,
   type RuleSubject,
   readFilteredBatch,

@@ -8,7 +8,7 @@ import type {Facts} from './subject.ts'
  * The parameters of a legal rule, with functions that apply the rule. `periods` are in date order, and `href` is the
  * page that explains the rule.
  */
-export type LawNumbers = {
+export type RuleParametersAndEvaluator = {
   periods: readonly {from: Day; parameters: RuleParameters}[]
   dueOn(facts: Facts): Day | null
   /**
@@ -31,6 +31,9 @@ declare module '#core' {
      * personnel module, which may not import it.
      * @throws Error if the rule does not exist
      */
-    lawNumbers?(deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader}, rule: string): Promise<LawNumbers>
+    lawNumbers?(
+      deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader},
+      rule: string,
+    ): Promise<RuleParametersAndEvaluator>
   }
 }

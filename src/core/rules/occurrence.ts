@@ -25,7 +25,7 @@ export type Occurrence = {
  * Declares the two dates that rules check for one occurrence of a recurring duty: when its time limit starts
  * (`countsFrom`) and when the duty was done (`doneOn`). Omit `doneOn` if the duty was done on an unknown date.
  */
-export const occurrenceFacts = {
+export const recurringDutyDateFields = {
   countsFrom: {
     type: 'date',
     plan: true,

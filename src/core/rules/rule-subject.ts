@@ -33,7 +33,7 @@ export interface RuleSubject {
    * Finds the form in which a user can fix a failed or undecided compliance check. `fact` names the first value that is
    * missing or violates the rule.
    */
-  mend(subjectId: string, fact: string, context: ResolvingFormContext): ResolvingForm | Promise<ResolvingForm>
+  mend(subjectId: string, fact: string, context: FormToFixBreachContext): FormToFixBreach | Promise<FormToFixBreach>
   /** Whether the user may correct the record. By default, this requires the action `correct` on `record`. */
   mayMend?(ability: Ability, record: {id: string; unitId: string | null}): boolean
   /** The role that is responsible for these records, and may change the settings of their rules. */
@@ -71,7 +71,7 @@ export interface RuleSubject {
   touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly RecordedEvent[]): Promise<string[]>}
 }
 
-export type ResolvingFormContext = {
+export type FormToFixBreachContext = {
   deps: Deps
   caller: Caller
   ruleId: string
@@ -92,7 +92,7 @@ export type ResolvingFormContext = {
  * - `{waitsFor}` names who or what must be waited for first.
  * - Null means that no form can change the result.
  */
-export type ResolvingForm =
+export type FormToFixBreach =
   | string
   | {href: string; isAllowed: boolean; role?: Role}
   | {waitsFor: 'agency' | 'assessor' | 'meeting' | 'period'}

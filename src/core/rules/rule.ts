@@ -1,7 +1,7 @@
 // A rule of law: the format of its file, and its form once the catalogue has read it.
 import {z} from 'zod'
 import {type Day, isDay} from '#thai'
-import type {RuleCondition, RuleDateStep} from './condition.ts'
+import type {ConditionalRuleDate, RuleCondition} from './condition.ts'
 import type {Bilingual, RuleTerm, Subject} from './subject.ts'
 
 export const ruleAuthorities = [
@@ -113,7 +113,7 @@ export const ruleSchema = z.strictObject({
   }),
 })
 
-export const casesSchema = z
+export const ruleTestCasesSchema = z
   .array(
     z.strictObject({
       name: text,
@@ -130,7 +130,7 @@ export const casesSchema = z
 export type RuleFile = z.infer<typeof ruleSchema>
 export type RuleSentence = z.infer<typeof breachSentence>
 export type ExpectedComparison = z.infer<typeof comparison>
-export type RuleCase = z.infer<typeof casesSchema>[number]
+export type RuleCase = z.infer<typeof ruleTestCasesSchema>[number]
 
 /**
  * One version of the law, with its conditions checked. `to` is null while it is in force. `fingerprint` changes with
@@ -145,8 +145,8 @@ export type RuleVersion = {
   applies: RuleCondition | null
   requires: RuleCondition
   tooLateWhen: RuleCondition | null
-  dueOn: readonly RuleDateStep[]
-  nextOn: readonly RuleDateStep[]
+  dueOn: readonly ConditionalRuleDate[]
+  nextOn: readonly ConditionalRuleDate[]
   note: Bilingual | null
   terms: Readonly<Record<string, RuleTerm>>
   fingerprint: string
@@ -170,10 +170,10 @@ export const listVersionConditions = (version: RuleVersion): RuleCondition[] =>
     version.applies,
     version.requires,
     version.tooLateWhen,
-    ...listVersionDateSteps(version).map((step) => step.when),
+    ...listRuleDateCalculations(version).map((step) => step.when),
   ].filter((condition): condition is RuleCondition => condition != null)
 
-export const listVersionDateSteps = (version: RuleVersion): readonly RuleDateStep[] => [
+export const listRuleDateCalculations = (version: RuleVersion): readonly ConditionalRuleDate[] => [
   ...version.dueOn,
   ...version.nextOn,
 ]

@@ -57,5 +57,5 @@ const clockIndependentTypes = [
   /^(backup|health)\./,
 ]
 
-export const isClockIndependentEvent = (type: string): boolean =>
+export const isEventAllowedWithSuspectClock = (type: string): boolean =>
   isReadAccessEvent(type) || clockIndependentTypes.some((types) => types.test(type))

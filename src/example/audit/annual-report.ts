@@ -1,7 +1,7 @@
 // The example unit's report for a past year.
 
 import type {Deps} from '#core'
-import {auditUnits} from '#modules/audit'
+import {listOpenAuditUnits} from '#modules/audit'
 import {
   beginAnnualReport,
   proposeAnnualReport,
@@ -9,7 +9,7 @@ import {
 } from '#modules/audit/follow-up/annual-report/annual-report.actions.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearStart} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import type {DatedStep} from './engagement-scenario.ts'
 import {annualReportText as text} from './texts/index.ts'
 import {seedTortCases} from './torts.ts'
@@ -24,14 +24,14 @@ export function annualReportSteps(deps: Deps, year: number): DatedStep[] {
   if (decided > deps.clock.today()) return []
   let approvalRequestId = ''
   const propose = () =>
-    runnerOnDate(deps, sent)('chief-auditor', async (tx, then) => {
-      const [unit] = await auditUnits(tx.db)
+    createBackdatedRunner(deps, sent)('chief-auditor', async (tx, then) => {
+      const [unit] = await listOpenAuditUnits(tx.db)
       const id = await beginAnnualReport(tx, unit?.id ?? '', year)
       await writeAnnualReport(tx, id, {...text, version: 1})
       approvalRequestId = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
   const note = () =>
-    runnerOnDate(deps, decided)('governor', (tx, then) =>
+    createBackdatedRunner(deps, decided)('governor', (tx, then) =>
       signApprovalRequest(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   return [

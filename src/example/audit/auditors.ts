@@ -1,7 +1,7 @@
 // Seeds the example's auditors and agency heads. The unit's independence is confirmed, and one auditor has a prohibited
 // second duty.
 import {consoleActor, type Deps, type Tx, transact} from '#core'
-import {auditUnits} from '#modules/audit'
+import {listOpenAuditUnits} from '#modules/audit'
 import {listAuditableAgencies} from '#modules/audit/agencies.ts'
 import {
   acknowledgeEthics,
@@ -13,7 +13,7 @@ import {recordAuditorAbsence} from '#modules/audit/planning/schedule/leave.actio
 import {findUnitByName} from '#modules/personnel'
 import {confirmGrant, createAccount, grantRole, loadActorByUsername} from '#services/accounts'
 import {addDays, addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
-import {buildDemoCaller, runnerOnDate} from '../acting.ts'
+import {buildDemoCaller, createBackdatedRunner} from '../acting.ts'
 import {exampleLang} from '../language.ts'
 import {agencies as audited} from './audited-agencies.ts'
 import type {AgencyRespondents} from './engagement-scenario.ts'
@@ -21,7 +21,7 @@ import {auditorsText as text} from './texts/index.ts'
 
 export async function seedAuditors(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const act = runnerOnDate(deps, today)
+  const act = createBackdatedRunner(deps, today)
   const as = (account: string, action: (tx: Tx, self: string) => Promise<void>) =>
     act(account, (tx, _deps, self) => action(tx, self))
   const ids = new Map<string, string>()
@@ -33,7 +33,7 @@ export async function seedAuditors(deps: Deps): Promise<void> {
   const lastYear = addDays(fiscalYearStart(fiscalYearOf(today) - 1), 120)
   await as('chief-auditor', async (tx, self) => {
     const office = (await listAuditableAgencies(tx.db)).find(({name}) => name === audited.office)?.id ?? null
-    for (const unit of await auditUnits(tx.db))
+    for (const unit of await listOpenAuditUnits(tx.db))
       await confirmIndependence(tx, deps, unit.id, {confirmedOn: today, fiscalYear, limits: null})
     await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
     await recordAuditorTraining(tx, self, {
@@ -127,6 +127,7 @@ export async function seedAgencyHeads(deps: Deps): Promise<void> {
       .select(['version', 'awaitsSecond'])
       .where('id', '=', grant)
       .executeTakeFirstOrThrow()
-    if (waiting.awaitsSecond) await runnerOnDate(deps, today)('governor', (tx) => confirmGrant(tx, grant, waiting))
+    if (waiting.awaitsSecond)
+      await createBackdatedRunner(deps, today)('governor', (tx) => confirmGrant(tx, grant, waiting))
   }
 }

@@ -4,7 +4,7 @@ import {findingsText} from './texts/engagements.ts'
 
 type EngagementFindingsPayload = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
 
-export const lateDelivery: EngagementFindingsPayload = {
+export const lateDeliveryFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.lateDelivery,
   severity: 1,
@@ -12,7 +12,7 @@ export const lateDelivery: EngagementFindingsPayload = {
   toReturn: 186_000,
 }
 
-export const thinWall: EngagementFindingsPayload = {
+export const thinWallFinding: EngagementFindingsPayload = {
   paper: 2,
   ...findingsText.thinWall,
   severity: 0,
@@ -20,45 +20,45 @@ export const thinWall: EngagementFindingsPayload = {
   toReturn: 640_000,
 }
 
-export const siteDiary: EngagementFindingsPayload = {
+export const siteDiaryFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.siteDiary,
   severity: 2,
 }
 
-export const splitPurchase: EngagementFindingsPayload = {
+export const splitPurchaseFinding: EngagementFindingsPayload = {
   paper: 0,
   ...findingsText.splitPurchase,
   severity: 1,
 }
 
-export const nearExpiry: EngagementFindingsPayload = {
+export const medicineNearExpiryFinding: EngagementFindingsPayload = {
   paper: 2,
   ...findingsText.nearExpiry,
   severity: 2,
   damage: 84_500,
 }
 
-export const higherPrice: EngagementFindingsPayload = {
+export const higherPriceFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.higherPrice,
   severity: 2,
 }
 
-export const overdueLoans: EngagementFindingsPayload = {
+export const overdueLoansFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.overdueLoans,
   severity: 1,
   toReturn: 214_000,
 }
 
-export const missingReceipts: EngagementFindingsPayload = {
+export const missingReceiptsFinding: EngagementFindingsPayload = {
   paper: 0,
   ...findingsText.missingReceipts,
   severity: 3,
 }
 
-export const paidTwice: EngagementFindingsPayload = {
+export const duplicatePaymentFinding: EngagementFindingsPayload = {
   paper: 0,
   ...findingsText.paidTwice,
   severity: 1,
@@ -66,14 +66,14 @@ export const paidTwice: EngagementFindingsPayload = {
   toReturn: 45_000,
 }
 
-export const unsettled: EngagementFindingsPayload = {
+export const unsettledAdvancesFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.unsettled,
   severity: 1,
   toReturn: 312_000,
 }
 
-export const repairs: EngagementFindingsPayload = {
+export const vehicleRepairsFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.repairs,
   severity: 3,

@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
 import {saveLedgerResult} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analytics/analysis/analysis.ts'
-import {attachResultsToPaper} from '#modules/audit/analytics/analysis/attached-results.actions.ts'
+import {attachResultsToWorkingPaper} from '#modules/audit/analytics/analysis/attached-results.actions.ts'
 import {explainHits} from '#modules/audit/analytics/analysis/explanation.actions.ts'
 import {hitId} from '#modules/audit/analytics/analysis/explanation.page.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
@@ -123,6 +123,6 @@ export function addLedgerTestStep(scenario: EngagementScenario): void {
       ids.push(await saveLedgerResult(tx, ledger, queries[at] as AnalysisQuery, outcome))
     const sunday = hitId({id: ids[queries.findIndex(({kind}) => kind === 'weekends')] ?? ''}, {lines: [96]})
     await explainHits(tx, ledger, [sunday], workText.ledger.sundayExplanation)
-    await attachResultsToPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
+    await attachResultsToWorkingPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
   })
 }

@@ -2,14 +2,14 @@
 // its work programme.
 import type {Tx} from '#core'
 import {selectEngagementFindings} from '#modules/audit/fieldwork/engagement/engagement-file.store.ts'
-import {loadStarterEntries} from '#modules/audit/fieldwork/matrix/library/library.ts'
+import {loadBuiltInRiskControls} from '#modules/audit/fieldwork/matrix/library/library.ts'
 import {
   addMatrixRow,
   linkFindingToMatrixRow,
   recordControlTestResult,
 } from '#modules/audit/fieldwork/matrix/matrix.actions.ts'
 import {loadEngagementMatrix} from '#modules/audit/fieldwork/matrix/matrix.store.ts'
-import {isTestResultInDoubt, pickMatrixRowContent} from '#modules/audit/fieldwork/matrix/matrix.ts'
+import {pickMatrixRowContent, reliesOnRetractedFinding} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import type {TestResult} from '#modules/audit/fieldwork/matrix/tables.ts'
 import type {DemoWorkProgrammeName} from './engagement-kits.ts'
 import type {EngagementScenario} from './engagement-scenario.ts'
@@ -65,7 +65,7 @@ const noControl = {control: null, controlOwner: null, frequency: null, controlKi
 
 export async function seedControlMatrix(tx: Tx, {story, ids}: EngagementScenario): Promise<void> {
   for (const [at, [starting, result]] of matrices[story.kit].entries()) {
-    const row = loadStarterEntries().find(({id}) => id === starting)
+    const row = loadBuiltInRiskControls().find(({id}) => id === starting)
     if (!row) throw new Error(`No starting row ${starting}`)
     const labels = {
       ...pickMatrixRowContent(row),
@@ -84,7 +84,7 @@ export async function seedControlMatrix(tx: Tx, {story, ids}: EngagementScenario
 export async function reassessControls(tx: Tx, {ids}: EngagementScenario): Promise<void> {
   const findings = await selectEngagementFindings(tx.db, ids.engagement)
   for (const row of await loadEngagementMatrix(tx.db, ids.engagement))
-    if (isTestResultInDoubt(row, findings)) {
+    if (reliesOnRetractedFinding(row, findings)) {
       const {resultNote, version} = row
       await recordControlTestResult(tx, ids.engagement, row.id, {
         result: 'failed',

@@ -1,8 +1,12 @@
 // Writes a working paper of the example and takes it to its present stage.
 
 import type {Tx} from '#core'
-import {lockTickSheet, saveTicks, setUpTickSheet} from '#modules/audit/analytics/sampling/tick-sheet.actions.ts'
-import {ownSampleKey} from '#modules/audit/analytics/sampling/tick-sheet.ts'
+import {
+  lockTickSheet,
+  saveSampleItemResults,
+  setUpTickSheet,
+} from '#modules/audit/analytics/sampling/tick-sheet.actions.ts'
+import {workingPaperSampleKey} from '#modules/audit/analytics/sampling/tick-sheet.ts'
 import {addEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
 import {
   addReviewNote,
@@ -86,7 +90,7 @@ async function written(tx: Tx, scenario: EngagementScenario, at: number, procedu
 
 /** Partly fills in the sample test sheet: all items except the last three are tested, and one lacks its evidence. */
 async function fillSampleTestSheet(tx: Tx, {ids}: EngagementScenario, at: number): Promise<void> {
-  const ref = {engagementId: ids.engagement, paperId: ids.papers[at] ?? '', key: ownSampleKey}
+  const ref = {engagementId: ids.engagement, paperId: ids.papers[at] ?? '', key: workingPaperSampleKey}
   const checks = [workText.papers.agreesWithRegister, workText.papers.evidenceComplete]
   const criteria = {measure: 'attribute', confidence: 90, tolerable: 15, bookValue: null, changedChecks: null} as const
   await setUpTickSheet(tx, ref, {checks, ...criteria}, (await workingPapers.locked(tx, ref.paperId, null)).version)
@@ -96,7 +100,7 @@ async function fillSampleTestSheet(tx: Tx, {ids}: EngagementScenario, at: number
     rest: true,
     ...(place === 4 && {check2: 'fail', note: workText.papers.evidenceMissing}),
   }))
-  await saveTicks(tx, locked, rows)
+  await saveSampleItemResults(tx, locked, rows)
 }
 
 type ReviewNoteOptions = {day: number; preparer: string; reviewer: string; clears: boolean}

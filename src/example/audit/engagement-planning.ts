@@ -1,7 +1,7 @@
 // Takes an example engagement from its opening to the approved programme.
 
 import type {Tx} from '#core'
-import {auditUnits} from '#modules/audit'
+import {listOpenAuditUnits} from '#modules/audit'
 import {listAuditableAgencies} from '#modules/audit/agencies.ts'
 import type {AuditKind} from '#modules/audit/audit-kind.ts'
 import {
@@ -54,7 +54,7 @@ function addSchedulingSteps({story, ids, officials, put, later}: EngagementScena
  * lineage ID, which stays the same across versions of the plan.
  */
 async function loadApprovedItemIds(tx: Tx, year: number): Promise<Record<number, string>> {
-  const [unit] = await auditUnits(tx.db)
+  const [unit] = await listOpenAuditUnits(tx.db)
   const rows = await tx.db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
@@ -118,7 +118,7 @@ async function ordered(
     letter: '',
     days: 1,
   }
-  const [unit] = await auditUnits(tx.db)
+  const [unit] = await listOpenAuditUnits(tx.db)
   const id = await openSpecialEngagement(tx, unit?.id ?? '', {
     title,
     agencyId: ids.agency,

@@ -1,9 +1,9 @@
 // What the auditors of an example engagement do about answers: they reply, amend and withdraw.
 
 import type {Tx} from '#core'
-import {useAsEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
+import {attachAgencyFilesAsEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
 import {listAgencySentFiles} from '#modules/audit/fieldwork/paper/evidence.store.ts'
-import {replyToAnswer} from '#modules/audit/follow-up/finding/answer/answer.actions.ts'
+import {replyToAgencyResponse} from '#modules/audit/follow-up/finding/answer/answer.actions.ts'
 import {
   issueFindingEdition,
   proposeFindingAmendment,
@@ -26,7 +26,7 @@ export function addAuditorReplyStep({story, ids, put}: EngagementScenario, at: n
   put(day, 'auditor', async (tx) => {
     const id = ids.findings[at] ?? ''
     const answer = (await listFindingResponses(tx.db, id)).at(-1)
-    await replyToAnswer(tx, id, {reply, answer: answer?.id ?? '', version: answer?.version ?? 0})
+    await replyToAgencyResponse(tx, id, {reply, answer: answer?.id ?? '', version: answer?.version ?? 0})
   })
 }
 
@@ -63,5 +63,5 @@ export function addFindingRevisionSteps(scenario: EngagementScenario, at: number
 export async function attachDeliveredEvidence(tx: Tx, scenario: EngagementScenario, paperId: string): Promise<void> {
   const engagement = await lockScenarioEngagement(tx, scenario)
   const [file] = await listAgencySentFiles(tx.db, engagement, {most: 1})
-  if (file?.engagementId === engagement.id) await useAsEvidence(tx, engagement.id, paperId, [file.id])
+  if (file?.engagementId === engagement.id) await attachAgencyFilesAsEvidence(tx, engagement.id, paperId, [file.id])
 }

@@ -6,7 +6,7 @@ import {engagementStateSequence} from '#modules/audit/fieldwork/engagement/engag
 import type {EngagementState, EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {addDays, type Day, fiscalYearStart} from '#thai'
-import {runnerOnDate, todayAtLatest} from '../acting.ts'
+import {capDateAtToday, createBackdatedRunner} from '../acting.ts'
 import type {DemoWorkProgramme} from './engagement-kit.ts'
 import {chooseDemoWorkProgramme} from './engagement-kits.ts'
 import type {DemoEngagement} from './engagement-story.ts'
@@ -60,7 +60,7 @@ export function createEngagementScenario(
   const first = addDays(story.of === 'today' ? today : fiscalYearStart(story.year), story.begins)
   const at = (days: number): Day => {
     const day = addDays(first, days)
-    return todayAtLatest(deps, day < known.floor ? known.floor : day)
+    return capDateAtToday(deps, day < known.floor ? known.floor : day)
   }
   const path = engagementStateSequence({kind: specialAuditKind(story)})
   return {
@@ -70,7 +70,8 @@ export function createEngagementScenario(
     ids: {engagement: '', agency: '', procedures: [], risks: [], papers: [], findings: [], report: ''},
     at,
     later: (days) => addDays(first, days),
-    put: (days, account, act) => steps.push({on: at(days), does: () => runnerOnDate(deps, at(days))(account, act)}),
+    put: (days, account, act) =>
+      steps.push({on: at(days), does: () => createBackdatedRunner(deps, at(days))(account, act)}),
     reaches: (state) => path.indexOf(story.until) >= path.indexOf(state),
   }
 }

@@ -44,7 +44,7 @@ const plannedStories = (year: number): DemoEngagement[] => [
     order: storiesText.thisYear.embankment.order,
     findings: [
       {
-        ...f.lateDelivery,
+        ...f.lateDeliveryFinding,
         found: storiesText.thisYear.embankment.found,
         effect: storiesText.thisYear.embankment.effect,
         damage: 92_000,
@@ -53,7 +53,7 @@ const plannedStories = (year: number): DemoEngagement[] => [
         revised: storiesText.thisYear.embankment.amendment,
         answer: {stance: 'in-part', ...storiesText.thisYear.embankment.answer},
       },
-      {...f.siteDiary, dueIn: 60, revised: {reason: storiesText.thisYear.embankment.diaryWithdrawn}},
+      {...f.siteDiaryFinding, dueIn: 60, revised: {reason: storiesText.thisYear.embankment.diaryWithdrawn}},
     ],
   },
   {
@@ -71,7 +71,7 @@ const plannedStories = (year: number): DemoEngagement[] => [
     ],
     findings: [
       {
-        ...f.splitPurchase,
+        ...f.splitPurchaseFinding,
         ...findingsText.falseQuotations,
         severity: 0,
         dueIn: 60,

@@ -31,13 +31,13 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     order: storiesText.twoYearsAgo.embankment.order,
     findings: [
       {
-        ...f.lateDelivery,
+        ...f.lateDeliveryFinding,
         dueIn: 90,
         answer: agree(storiesText.twoYearsAgo.embankment.penaltyAction),
         steps: remediationSteps(storiesText.twoYearsAgo.embankment.penaltyPaid, 95, 186_000),
       },
       {
-        ...f.siteDiary,
+        ...f.siteDiaryFinding,
         dueIn: 60,
         answer: agree(storiesText.twoYearsAgo.embankment.diaryAction),
         steps: remediationSteps(storiesText.twoYearsAgo.embankment.diaryReviewed, 70),
@@ -57,7 +57,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     rating: 'ดี',
     findings: [
       {
-        ...f.nearExpiry,
+        ...f.medicineNearExpiryFinding,
         dueIn: 75,
         answer: agree(storiesText.twoYearsAgo.medicines.action),
         steps: remediationSteps(storiesText.twoYearsAgo.medicines.exchanged, 80),
@@ -77,7 +77,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     rating: 'พอใช้',
     findings: [
       {
-        ...f.overdueLoans,
+        ...f.overdueLoansFinding,
         dueIn: 60,
         answer: agree(storiesText.twoYearsAgo.disbursement.action),
         steps: remediationSteps(storiesText.twoYearsAgo.disbursement.settled, 85, 214_000),
@@ -97,7 +97,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     order: storiesText.twoYearsAgo.relief.order,
     findings: [
       {
-        ...f.paidTwice,
+        ...f.duplicatePaymentFinding,
         dueIn: 90,
         answer: agree(storiesText.twoYearsAgo.relief.recoveryAction),
         steps: [
@@ -106,7 +106,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
         ],
       },
       {
-        ...f.unsettled,
+        ...f.unsettledAdvancesFinding,
         dueIn: 120,
         answer: {
           stance: 'in-part',
@@ -133,7 +133,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     rating: 'ดี',
     findings: [
       {
-        ...f.repairs,
+        ...f.vehicleRepairsFinding,
         dueIn: 90,
         steps: [
           {on: 100, does: 'verified', words: storiesText.twoYearsAgo.vehicles.verified},
@@ -156,7 +156,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     order: storiesText.lastYear.embankment.order,
     findings: [
       {
-        ...f.thinWall,
+        ...f.thinWallFinding,
         dueIn: 400,
         answer: agree(storiesText.lastYear.embankment.repairAction),
         steps: [
@@ -166,7 +166,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
         ],
       },
       {
-        ...f.siteDiary,
+        ...f.siteDiaryFinding,
         paper: 2,
         title: storiesText.lastYear.embankment.formTitle,
         ...storiesText.lastYear.embankment.formFinding,
@@ -190,7 +190,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     order: storiesText.lastYear.medicines.order,
     findings: [
       {
-        ...f.splitPurchase,
+        ...f.splitPurchaseFinding,
         dueIn: 120,
         answer: agree(storiesText.lastYear.medicines.planAction),
         steps: [
@@ -199,7 +199,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
         ],
       },
       {
-        ...f.nearExpiry,
+        ...f.medicineNearExpiryFinding,
         title: storiesText.lastYear.medicines.expiryTitle,
         dueIn: 75,
         answer: agree(storiesText.lastYear.medicines.expiryAction),
@@ -209,7 +209,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
         ],
       },
       {
-        ...f.higherPrice,
+        ...f.higherPriceFinding,
         dueIn: 90,
         answer: {stance: 'disagree', action: null, reasons: storiesText.lastYear.medicines.priceReasons},
       },
@@ -228,7 +228,7 @@ export const pastYearEngagements = (year: number): DemoEngagement[] => [
     rating: 'ดี',
     findings: [
       {
-        ...f.missingReceipts,
+        ...f.missingReceiptsFinding,
         dueIn: 60,
         answer: agree(storiesText.lastYear.disbursement.action),
         steps: remediationSteps(storiesText.lastYear.disbursement.received, 70),

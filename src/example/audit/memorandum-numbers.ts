@@ -16,7 +16,7 @@ const matters = [
 const firstNumber = 5001
 
 /** Numbers the last edition of each archived memorandum, and dates it on the day of its proposal. */
-export const numberMemoranda = (deps: Deps): Promise<void> =>
+export const assignDemoMemorandumNumbers = (deps: Deps): Promise<void> =>
   runAsAccount(deps, 'chief-auditor', async (tx) => {
     const requests = await tx.db
       .selectFrom('decision')

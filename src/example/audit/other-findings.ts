@@ -1,13 +1,16 @@
 // Findings of other bodies in the example province, and the unit's library of procedures.
 import type {Deps} from '#core'
-import {auditUnits} from '#modules/audit'
+import {listOpenAuditUnits} from '#modules/audit'
 import {listAuditableAgencies} from '#modules/audit/agencies.ts'
 import {addProcedureTemplate} from '#modules/audit/fieldwork/programme/procedure-template.actions.ts'
-import {recordSourceReply, registerExternalFinding} from '#modules/audit/follow-up/finding/others/others.actions.ts'
+import {
+  recordReplyToExternalAuditor,
+  registerExternalFinding,
+} from '#modules/audit/follow-up/finding/others/others.actions.ts'
 import {listAuditableAreasSince} from '#modules/audit/follow-up/finding/others/others.store.ts'
 import {loadSeverityLevels} from '#modules/audit/follow-up/finding/severity.ts'
 import {addDays} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import {demoWorkProgrammes} from './engagement-kits.ts'
 import {textFile} from './text-file.ts'
 import {otherFindingsText as text, universeText} from './texts/index.ts'
@@ -45,8 +48,8 @@ const externalFindings = [
 
 export async function seedExternalFindings(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  await runnerOnDate(deps, today)('chief-auditor', async (tx) => {
-    const [unit] = await auditUnits(tx.db)
+  await createBackdatedRunner(deps, today)('chief-auditor', async (tx) => {
+    const [unit] = await listOpenAuditUnits(tx.db)
     const known = new Map((await listAuditableAgencies(tx.db)).map(({id, name}) => [name, id]))
     const severities = await loadSeverityLevels(tx.db, today)
     const subjects = await listAuditableAreasSince(tx.db, tx.ability, 0)
@@ -74,7 +77,7 @@ export async function seedExternalFindings(deps: Deps): Promise<void> {
       )
       if (replied === null) continue
       const sent = {letter: replied, sentOn: addDays(today, 55 - ago), nextDueOn: addDays(today, 10)}
-      await recordSourceReply(tx, deps, id, {...sent, words: text.reply, also: [], version: 1}, [])
+      await recordReplyToExternalAuditor(tx, deps, id, {...sent, words: text.reply, also: [], version: 1}, [])
     }
   })
 }
@@ -84,8 +87,8 @@ export async function seedExternalFindings(deps: Deps): Promise<void> {
  * @param day the date on which the unit started its library
  */
 export const seedProcedureLibrary = (deps: Deps, day: string): Promise<void> =>
-  runnerOnDate(deps, day)('auditor', async (tx) => {
-    const [unit] = await auditUnits(tx.db)
+  createBackdatedRunner(deps, day)('auditor', async (tx) => {
+    const [unit] = await listOpenAuditUnits(tx.db)
     for (const {procedures} of Object.values(demoWorkProgrammes))
       for (const {subject, purpose, what, sample} of procedures)
         await addProcedureTemplate(tx, unit?.id ?? '', {subject, purpose, what, population: null, sample})

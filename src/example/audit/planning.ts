@@ -1,7 +1,7 @@
 // Three years of planning: one plan was decided on paper by a deputy, one was sent back once, and one was approved
 // late.
 import type {Deps, Tx} from '#core'
-import {auditUnits} from '#modules/audit'
+import {listOpenAuditUnits} from '#modules/audit'
 import {listAuditableAgencies} from '#modules/audit/agencies.ts'
 import {visibleAuditors} from '#modules/audit/planning/auditor/auditor.store.ts'
 import {
@@ -20,10 +20,10 @@ import {
   createAnnualPlan,
   draftNextPlanEdition,
   lockDraftAnnualPlan,
-  proposePlan,
   publishPlan,
   recordPlanOmission,
   removeAnnualPlanItem,
+  submitAnnualPlanForApproval,
 } from '#modules/audit/planning/plan/annual-audit-plan.actions.ts'
 import {findAnnualPlanByYear} from '#modules/audit/planning/plan/annual-audit-plan.store.ts'
 import {listPlanEditionItems} from '#modules/audit/planning/plan/plan-item.store.ts'
@@ -40,12 +40,12 @@ import {recordCurrentStepFromPaper, signApprovalRequest} from '#services/approva
 import {storeFile} from '#services/files'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type AccountRunner, hasDateArrived, runnerOnDate} from '../acting.ts'
+import {type AccountRunner, createBackdatedRunner, hasDateArrived} from '../acting.ts'
 import {charterText, demoAuditableAreas, demoPlanItems, factorOrder} from './auditable-areas.ts'
 import type {DatedStep} from './engagement-scenario.ts'
 import {planningText as text} from './texts/index.ts'
 
-const findAuditUnitId = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.id ?? ''
+const findAuditUnitId = async (tx: Tx): Promise<string> => (await listOpenAuditUnits(tx.db))[0]?.id ?? ''
 
 /** The auditable area whose risk score is carried forward in the latest year. */
 const carriedForwardArea = demoAuditableAreas.find(({kind}) => kind === 'assets')
@@ -55,7 +55,7 @@ const carriedForwardArea = demoAuditableAreas.find(({kind}) => kind === 'assets'
  * areas are audited.
  */
 async function seedRiskAssessment(deps: Deps, year: number, day: Day): Promise<void> {
-  const act = runnerOnDate(deps, day)
+  const act = createBackdatedRunner(deps, day)
   const years = fiscalYearOf(deps.clock.today()) - year
   for (const account of ['chief-auditor', 'auditor'] as const)
     await act(account, async (tx) => {
@@ -71,7 +71,7 @@ async function seedRiskAssessment(deps: Deps, year: number, day: Day): Promise<v
       }
     })
   const concluded = addDays(day, 7)
-  await runnerOnDate(deps, concluded)('chief-auditor', async (tx) => {
+  await createBackdatedRunner(deps, concluded)('chief-auditor', async (tx) => {
     const unitId = await findAuditUnitId(tx)
     const left = (await listYearAuditables(tx.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
     if (left.length > 0)
@@ -84,7 +84,7 @@ async function seedRiskAssessment(deps: Deps, year: number, day: Day): Promise<v
 }
 
 /** The scanned slip of the example decision: a PDF of one page. */
-export const signedSlip = Buffer.from(
+export const signedApprovalSlipPdf = Buffer.from(
   `%PDF-1.4
 1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj
 2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj
@@ -106,33 +106,33 @@ export async function seedAuditPlanning(deps: Deps): Promise<void> {
   await seedCharter(deps, year)
   await seedLongTermPlan(deps, year)
   const first = year - 2
-  await seedUniverse(runnerOnDate(deps, before(first, 80)), first, 'typed')
+  await seedUniverse(createBackdatedRunner(deps, before(first, 80)), first, 'typed')
   await seedRiskAssessment(deps, first, before(first, 50))
   await seedPlanApprovedOnPaper(deps, first, before(first, 12))
-  await seedUniverse(runnerOnDate(deps, before(year - 1, 80)), year - 1, 'copied')
+  await seedUniverse(createBackdatedRunner(deps, before(year - 1, 80)), year - 1, 'copied')
   await seedRiskAssessment(deps, year - 1, before(year - 1, 48))
   await seedReturnedPlan(deps, year - 1, before(year - 1, 20))
-  await seedUniverse(runnerOnDate(deps, before(year, 75)), year, 'copied')
+  await seedUniverse(createBackdatedRunner(deps, before(year, 75)), year, 'copied')
   await seedRiskAssessment(deps, year, before(year, 40))
   await seedLatePlan(deps, year)
 }
 
 async function seedCharter(deps: Deps, year: number): Promise<void> {
   const drafted = addDays(fiscalYearStart(year - 1), 60)
-  const act = runnerOnDate(deps, drafted)
+  const act = createBackdatedRunner(deps, drafted)
   const id = await act('chief-auditor', async (tx) => draftCharter(tx, await findAuditUnitId(tx), {text: charterText}))
   const approvalRequestId = await act('chief-auditor', (tx, then) =>
     proposeCharter(tx, then, id, {route: 'governor', note: null}),
   )
-  await runnerOnDate(deps, addDays(drafted, 5))('governor', (tx, then) =>
+  await createBackdatedRunner(deps, addDays(drafted, 5))('governor', (tx, then) =>
     signApprovalRequest(tx, then, approvalRequestId, approve),
   )
   const published = addDays(drafted, 10)
-  await runnerOnDate(deps, published)('chief-auditor', (tx) =>
+  await createBackdatedRunner(deps, published)('chief-auditor', (tx) =>
     publishCharter(tx, id, {publishedOn: published, publishedLetter: 'มห 0017.6/ว 2210', version: 3}),
   )
   const reviewed = addDays(drafted, 30)
-  await runnerOnDate(deps, reviewed)('chief-auditor', (tx) =>
+  await createBackdatedRunner(deps, reviewed)('chief-auditor', (tx) =>
     reviewCharter(tx, deps, id, {
       reviewedOn: reviewed,
       fiscalYear: year - 1,
@@ -145,7 +145,7 @@ async function seedCharter(deps: Deps, year: number): Promise<void> {
 
 async function seedLongTermPlan(deps: Deps, year: number): Promise<void> {
   const day = addDays(fiscalYearStart(year - 2), -40)
-  const act = runnerOnDate(deps, day)
+  const act = createBackdatedRunner(deps, day)
   const approvalRequestId = await act('chief-auditor', async (tx, then) => {
     const fromYear = year - 2
     const toYear = year + 1
@@ -160,7 +160,7 @@ async function seedLongTermPlan(deps: Deps, year: number): Promise<void> {
     }
     return proposeLongTermPlan(tx, then, id, {route: 'governor', note: null})
   })
-  await runnerOnDate(deps, addDays(day, 6))('governor', (tx, then) =>
+  await createBackdatedRunner(deps, addDays(day, 6))('governor', (tx, then) =>
     signApprovalRequest(tx, then, approvalRequestId, approve),
   )
 }
@@ -234,7 +234,7 @@ const firstTwoAuditorIds = async ({db, ability}: Tx): Promise<string[]> =>
 
 async function publish(deps: Deps, planId: string, day: Day, letter: string): Promise<void> {
   if (!hasDateArrived(deps, day)) return
-  await runnerOnDate(deps, day)('chief-auditor', (tx) =>
+  await createBackdatedRunner(deps, day)('chief-auditor', (tx) =>
     publishPlan(tx, planId, {publishedOn: day, publishedLetter: letter}),
   )
 }
@@ -244,11 +244,11 @@ async function publish(deps: Deps, planId: string, day: Day, letter: string): Pr
  * records the approval.
  */
 async function seedPlanApprovedOnPaper(deps: Deps, year: number, day: Day): Promise<void> {
-  const act = runnerOnDate(deps, day)
+  const act = createBackdatedRunner(deps, day)
   const deputy = (await findOpenAccountId(deps.db, 'deputy-governor')) ?? ''
   const province = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const ordered = addDays(day, -20)
-  const mandate = await runnerOnDate(deps, ordered)('front-office', (tx, then) =>
+  const mandate = await createBackdatedRunner(deps, ordered)('front-office', (tx, then) =>
     recordMandate(tx, then, {
       kind: 'delegated',
       office: 'governor',
@@ -264,17 +264,17 @@ async function seedPlanApprovedOnPaper(deps: Deps, year: number, day: Day): Prom
       toDay: addDays(ordered, 90),
     }),
   )
-  await runnerOnDate(deps, ordered)('governor', (tx) => confirmMandate(tx, mandate, {version: 1}))
-  const planId = await draftAnnualPlan(runnerOnDate(deps, addDays(day, -6)), year, true)
-  const approvalRequestId = await runnerOnDate(deps, addDays(day, -4))('chief-auditor', (tx, then) =>
-    proposePlan(tx, then, planId, {route: 'governor', note: null}),
+  await createBackdatedRunner(deps, ordered)('governor', (tx) => confirmMandate(tx, mandate, {version: 1}))
+  const planId = await draftAnnualPlan(createBackdatedRunner(deps, addDays(day, -6)), year, true)
+  const approvalRequestId = await createBackdatedRunner(deps, addDays(day, -4))('chief-auditor', (tx, then) =>
+    submitAnnualPlanForApproval(tx, then, planId, {route: 'governor', note: null}),
   )
   await act('front-office', async (tx, then) => {
     const input = {...approve, signer: deputy, signedOn: day}
     const {unitId} = await recordCurrentStepFromPaper(tx, then, approvalRequestId, input)
     await storeFile(tx, {
       name: text.plan.slipFileName,
-      bytes: signedSlip,
+      bytes: signedApprovalSlipPdf,
       subject: 'Decision',
       subjectId: approvalRequestId,
       unitId,
@@ -285,11 +285,13 @@ async function seedPlanApprovedOnPaper(deps: Deps, year: number, day: Day): Prom
 }
 
 async function seedReturnedPlan(deps: Deps, year: number, day: Day): Promise<void> {
-  const planId = await draftAnnualPlan(runnerOnDate(deps, addDays(day, -3)), year, true)
+  const planId = await draftAnnualPlan(createBackdatedRunner(deps, addDays(day, -3)), year, true)
   const send = (on: Day, note: string | null) =>
-    runnerOnDate(deps, on)('chief-auditor', (tx, then) => proposePlan(tx, then, planId, {route: 'governor', note}))
+    createBackdatedRunner(deps, on)('chief-auditor', (tx, then) =>
+      submitAnnualPlanForApproval(tx, then, planId, {route: 'governor', note}),
+    )
   const first = await send(day, null)
-  await runnerOnDate(deps, addDays(day, 2))('governor', (tx, then) =>
+  await createBackdatedRunner(deps, addDays(day, 2))('governor', (tx, then) =>
     signApprovalRequest(tx, then, first, {
       outcome: 'return',
       words: text.plan.returnComment,
@@ -298,7 +300,9 @@ async function seedReturnedPlan(deps: Deps, year: number, day: Day): Promise<voi
     }),
   )
   const second = await send(addDays(day, 6), text.plan.resubmissionNote)
-  await runnerOnDate(deps, addDays(day, 9))('governor', (tx, then) => signApprovalRequest(tx, then, second, approve))
+  await createBackdatedRunner(deps, addDays(day, 9))('governor', (tx, then) =>
+    signApprovalRequest(tx, then, second, approve),
+  )
   await publish(deps, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
 }
 
@@ -308,11 +312,11 @@ export const planInForceOn = (year: number): Day => addDays(fiscalYearStart(year
 /** Seeds a plan that is approved two days after the legal deadline. */
 async function seedLatePlan(deps: Deps, year: number): Promise<void> {
   const due = addDays(fiscalYearStart(year), -1)
-  const planId = await draftAnnualPlan(runnerOnDate(deps, addDays(due, -5)), year, false)
-  const approvalRequestId = await runnerOnDate(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
-    proposePlan(tx, then, planId, {route: 'governor', note: null}),
+  const planId = await draftAnnualPlan(createBackdatedRunner(deps, addDays(due, -5)), year, false)
+  const approvalRequestId = await createBackdatedRunner(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
+    submitAnnualPlanForApproval(tx, then, planId, {route: 'governor', note: null}),
   )
-  await runnerOnDate(deps, addDays(due, 2))('governor', (tx, then) =>
+  await createBackdatedRunner(deps, addDays(due, 2))('governor', (tx, then) =>
     signApprovalRequest(tx, then, approvalRequestId, approve),
   )
   await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
@@ -326,7 +330,7 @@ const reason = text.plan.revisionReason
  */
 export function planReductionStep(deps: Deps, year: number): DatedStep {
   const on = addDays(fiscalYearEnd(year), -90)
-  const act = runnerOnDate(deps, on)
+  const act = createBackdatedRunner(deps, on)
   async function does() {
     const approvalRequestId = await act('chief-auditor', async (tx, then) => {
       const planId = (await findAnnualPlanByYear(tx.db, await findAuditUnitId(tx), year))?.id ?? ''
@@ -336,7 +340,7 @@ export function planReductionStep(deps: Deps, year: number): DatedStep {
         await removeAnnualPlanItem(tx, planId, id)
         await recordPlanOmission(tx, planId, auditableId ?? '', {reason})
       }
-      return proposePlan(tx, then, planId, {route: 'governor', note: null})
+      return submitAnnualPlanForApproval(tx, then, planId, {route: 'governor', note: null})
     })
     await act('governor', (tx, then) =>
       signApprovalRequest(tx, then, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),

@@ -9,7 +9,7 @@ import {buildTortStepFields} from '#modules/audit/follow-up/tort/tort.routes.ts'
 import {findTortCaseByFinding, listTortSteps, listTortSummaries} from '#modules/audit/follow-up/tort/tort.store.ts'
 import {addDays, type Day, formatBaht, formatDay} from '#thai'
 import {parseFields} from '#web'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import {textFile} from './text-file.ts'
 import {tortsText as text} from './texts/index.ts'
 
@@ -40,7 +40,7 @@ function buildTortSteps(amount: number, day: (after: number) => string): DemoTor
  * full procedure. A case with small damage is closed as repaid, unless it is too recent.
  */
 export async function seedTortCases(deps: Deps, today: Day): Promise<void> {
-  await runnerOnDate(deps, today)('chief-auditor', async (tx) => {
+  await createBackdatedRunner(deps, today)('chief-auditor', async (tx) => {
     for (const tort of await listTortSummaries(tx.db, tx.ability, 'open', today)) {
       const finding = await findings.one(tx.db, tx.ability, tort.id)
       const issuedOn = finding?.issuedOn ?? today
@@ -62,7 +62,7 @@ export async function seedTortCases(deps: Deps, today: Day): Promise<void> {
 
 /** Adds a referral to an outside expert to each engagement that is in fieldwork. */
 export async function seedExpertReferral(deps: Deps): Promise<void> {
-  await runnerOnDate(deps, deps.clock.today())('chief-auditor', async (tx) => {
+  await createBackdatedRunner(deps, deps.clock.today())('chief-auditor', async (tx) => {
     for (const {id} of await engagements.all(tx.db, tx.ability).where('state', '=', 'fieldwork').execute())
       await addReferral(tx, id, {
         kind: 'expert',

@@ -9,7 +9,7 @@ import {governorPost, type MemberSource} from '#modules/committee/committee/memb
 import {findAgencyHeadId} from '#modules/committee/committee/member-record.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
-import {callerNamed} from '../acting.ts'
+import {loadDemoCallerByUsername} from '../acting.ts'
 import {deputyGovernorName} from '../people.ts'
 import {committeesText as text} from './texts/index.ts'
 
@@ -18,7 +18,7 @@ type Seat = Partial<NewMember> & {way: MemberSource; capacity: string}
 type SeedContext = {deps: Deps; caller: Caller; unitId: string; today: Day}
 
 export async function committeesDemo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'secretary')
+  const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const {id: unitId} = await deps.db
     .selectFrom('unit')
     .select('id')

@@ -3,15 +3,15 @@
 import type {Deps} from '#core'
 import {committeesDemo} from './committee.ts'
 import {meetingsDemo, minutesDemo} from './meeting.ts'
-import {offerDemo} from './offer.ts'
-import {oversightDemo} from './oversight.ts'
+import {seedProposedAgendaItems} from './offer.ts'
+import {seedProjectOversight} from './oversight.ts'
 import {retitleDraftAgendas} from './standard-items.ts'
 
 export async function demo(deps: Deps): Promise<void> {
   await committeesDemo(deps)
   await meetingsDemo(deps)
   await minutesDemo(deps)
-  await oversightDemo(deps)
-  await offerDemo(deps)
+  await seedProjectOversight(deps)
+  await seedProposedAgendaItems(deps)
   await retitleDraftAgendas(deps)
 }

@@ -2,7 +2,7 @@
 // has been sent, and one in preparation.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {fixedInstantClock} from '#lib'
-import {type Block, bindBook, buildStampedCopy} from '#lib/pdf'
+import {buildCombinedPdfInWorker, buildStampedCopy, type PdfParagraph} from '#lib/pdf'
 import {addAgendaItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {AgendaItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
 import {addAgendaAttachments} from '#modules/committee/agenda/agenda-papers.actions.ts'
@@ -13,7 +13,7 @@ import {listPermittedCommittees} from '#modules/committee/meeting/meeting.store.
 import {replyToNotice, sendMeetingNotice} from '#modules/committee/meeting/notice.actions.ts'
 import {listSeatsOnDate, type Seat} from '#modules/committee/meeting/seat.store.ts'
 import {beginMinutes, confirmMinutes, editMinutes, sendMinutes} from '#modules/committee/minutes/minutes.actions.ts'
-import {placeOffer} from '#modules/committee/offer/offer.actions.ts'
+import {acceptAgendaOffer} from '#modules/committee/offer/offer.actions.ts'
 import {addResolutionTask, recordDissent, resolveAgendaItem} from '#modules/committee/resolution/resolution.actions.ts'
 import type {VoteInput} from '#modules/committee/resolution/resolution.fields.ts'
 import {closeAgendaItem, openAgendaItem, saveDiscussionNotes} from '#modules/committee/room/item-in-room.actions.ts'
@@ -22,11 +22,11 @@ import type {MeetingTable} from '#modules/committee/tables.ts'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
 import type {Upload} from '#web'
-import {callerNamed} from '../acting.ts'
+import {loadDemoCallerByUsername} from '../acting.ts'
 import {retitleStandardItems} from './standard-items.ts'
 import {meetingsText as text} from './texts/index.ts'
 
-const pages: Block[][] = [
+const pages: PdfParagraph[][] = [
   [
     {style: 'heading', text: text.enclosure.heading},
     {style: 'label', text: text.enclosure.components.label},
@@ -46,7 +46,7 @@ const pages: Block[][] = [
 async function frameworkPaper(): Promise<Upload> {
   const sections = pages.map((blocks, at) => ({id: String(at), content: {blocks}}))
   const book = {title: text.enclosure.title, pageWord: '', sections, attachments: []}
-  const pieces = await buildStampedCopy(await bindBook(book, []), {})
+  const pieces = await buildStampedCopy(await buildCombinedPdfInWorker(book, []), {})
   return {field: 'files', name: text.enclosure.fileName, bytes: Buffer.concat(pieces)}
 }
 
@@ -100,7 +100,7 @@ async function onDay<T>(
 }
 
 export async function meetingsDemo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'secretary')
+  const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const committees = await listPermittedCommittees(deps.db, caller.ability, 'edit')
   const house = (kind: string): MeetingContext => {
     const committeeId = committees.find((committee) => committee.kind === kind)?.id
@@ -124,7 +124,7 @@ async function planAndSendNotice(house: MeetingContext, heldOn: Day, matters: re
     const existing = await sameDay.where('heldOn', '=', heldOn).executeTakeFirst()
     const made = existing?.id ?? (await planMeeting(tx, meetingInput(house.committeeId, heldOn)))
     for (const {offer, papers, ...matter} of matters) {
-      if (offer) await placeOffer(tx, offer.id, {meetingId: made, part: '4', version: offer.version})
+      if (offer) await acceptAgendaOffer(tx, offer.id, {meetingId: made, part: '4', version: offer.version})
       const itemId = offer ? null : await addAgendaItem(tx, made, item(matter))
       if (itemId && papers) await addAgendaAttachments(tx, house.deps.keys, made, itemId, papers)
     }
@@ -257,7 +257,7 @@ async function seedSubCommissionMeetings(house: MeetingContext, today: Day): Pro
 }
 
 /** Sends the notice of the sub-commission's next meeting. `offered` are proposed items to add to its agenda. */
-export async function callNextMeeting(house: MeetingContext, offered: readonly Matter[]): Promise<void> {
+export async function seedNextMeetingNotice(house: MeetingContext, offered: readonly Matter[]): Promise<void> {
   const next = await planAndSendNotice(
     house,
     addDays(house.deps.clock.today(), 10),
@@ -315,7 +315,7 @@ async function seedScreeningMeeting(house: MeetingContext, today: Day): Promise<
 const closing = text.closing
 
 export async function minutesDemo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'secretary')
+  const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const ended = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
   const byCommittee = Map.groupBy(ended, ({committeeId}) => committeeId)
   for (const meetings of byCommittee.values())

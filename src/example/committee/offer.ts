@@ -1,20 +1,21 @@
 // Seeds proposed agenda items: two long-overdue findings for the Good Governance Committee, and a member's own
 // proposal.
 import {type Deps, transact} from '#core'
-import {offerRecords, refuseOffer} from '#modules/committee/offer/offer.actions.ts'
-import {offerKinds} from '#modules/committee/offer/offer.ts'
+import {proposeRecordsToCommittee, rejectAgendaOffer} from '#modules/committee/offer/offer.actions.ts'
+import {getAgendaProposalKinds} from '#modules/committee/offer/offer.ts'
 import {proposeAgendaItem} from '#modules/committee/offer/proposal.actions.ts'
 import {addVisitRemark} from '#modules/committee/oversight/remark.actions.ts'
 import {answerQuestion, askQuestion} from '#modules/committee/question/question.actions.ts'
-import {callerNamed, runAsAccount} from '../acting.ts'
-import {callNextMeeting, holdMeeting, seedMeetingMinutes} from './meeting.ts'
+import {loadDemoCallerByUsername, runAsAccount} from '../acting.ts'
+import {holdMeeting, seedMeetingMinutes, seedNextMeetingNotice} from './meeting.ts'
 import {offersText} from './texts/index.ts'
 
 const subject = 'Finding'
 
-export async function offerDemo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'chief-auditor')
-  const overdue = (await offerKinds(deps.modules).get(subject)?.offers(deps, caller.ability, {most: 2})) ?? []
+export async function seedProposedAgendaItems(deps: Deps): Promise<void> {
+  const caller = await loadDemoCallerByUsername(deps, 'chief-auditor')
+  const overdue =
+    (await getAgendaProposalKinds(deps.modules).get(subject)?.offers(deps, caller.ability, {most: 2})) ?? []
   const committee = await deps.db
     .selectFrom('committee')
     .select('id')
@@ -24,20 +25,20 @@ export async function offerDemo(deps: Deps): Promise<void> {
   const ids = overdue.map(({id}) => id)
   const note = offersText.overdueNote
   await transact(deps, caller, (tx) =>
-    offerRecords(tx, deps, {subject, ids, committeeId: committee.id, note, withFiles: false}),
+    proposeRecordsToCommittee(tx, deps, {subject, ids, committeeId: committee.id, note, withFiles: false}),
   )
 }
 
 /** Loads the latest confidential proposed item, with the context for acting as its committee's secretary. */
 async function secretMatter(deps: Deps) {
-  const caller = await callerNamed(deps, 'secretary')
+  const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const waiting = deps.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
   const offer = await waiting.executeTakeFirstOrThrow()
   return {house: {deps, caller, committeeId: offer.committeeId}, matter: {title: offer.title, offer}}
 }
 
 /** Holds a meeting today that passes `resolution` on the pending confidential item. */
-export async function secretMatterDemo(deps: Deps, resolution: string): Promise<void> {
+export async function seedConfidentialItemResolution(deps: Deps, resolution: string): Promise<void> {
   const {house, matter} = await secretMatter(deps)
   const today = deps.clock.today()
   const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', house.committeeId)
@@ -55,9 +56,9 @@ export async function secretMatterDemo(deps: Deps, resolution: string): Promise<
  * Seeds the civil service sub-commission's next meeting. Call this after seeding the disciplinary cases. Otherwise the
  * cases' past events would be shown as changes made after the meeting notice was sent.
  */
-export async function nextMeetingDemo(deps: Deps): Promise<void> {
+export async function seedNextMeeting(deps: Deps): Promise<void> {
   const {house, matter} = await secretMatter(deps)
-  await callNextMeeting(house, [matter])
+  await seedNextMeetingNotice(house, [matter])
   await memberActsDemo(deps, house.committeeId)
 }
 
@@ -88,7 +89,7 @@ async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
   }
   const id = await runAsAccount(deps, 'member', (tx) => proposeAgendaItem(tx, committeeId, proposal))
   await runAsAccount(deps, 'secretary', (tx) =>
-    refuseOffer(tx, id, {reason: offersText.succession.rejection, version: 1}),
+    rejectAgendaOffer(tx, id, {reason: offersText.succession.rejection, version: 1}),
   )
 
   const visit = await deps.db.selectFrom('oversightVisit').select(['id', 'projectId']).executeTakeFirstOrThrow()

@@ -12,11 +12,11 @@ import {
 import {addOversightProject, recordOversightVisit} from '#modules/committee/oversight/oversight.actions.ts'
 import type {ProjectInput} from '#modules/committee/oversight/oversight.fields.ts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
-import {callerNamed} from '../acting.ts'
+import {loadDemoCallerByUsername} from '../acting.ts'
 import {oversightText} from './texts/index.ts'
 
-export async function oversightDemo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'secretary')
+export async function seedProjectOversight(deps: Deps): Promise<void> {
+  const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const committee = await deps.db
     .selectFrom('committee')
     .select('id')

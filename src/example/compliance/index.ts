@@ -5,7 +5,7 @@ import {requireCatalogueRule} from '#core/rules/engine'
 import {fixedInstantClock} from '#lib'
 import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import {compliancePaths} from '#modules/compliance/addresses.ts'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {draftRuleChange} from '#modules/compliance/change/change.actions.ts'
 import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts'
 import {buildRuleFromPattern} from '#modules/compliance/change/patterns.ts'
@@ -15,7 +15,7 @@ import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {findOpenAccountId} from '#services/accounts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, addYears, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import {signLastStatement} from './statement.ts'
 import {complianceText as text} from './texts/index.ts'
 
@@ -46,7 +46,7 @@ export async function demo(deps: Deps): Promise<void> {
  */
 async function followUp(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const as = runnerOnDate(deps, today)
+  const as = createBackdatedRunner(deps, today)
   const breachOf = (ruleId: string) =>
     deps.db
       .selectFrom('ruleResult')
@@ -80,7 +80,7 @@ async function followUp(deps: Deps): Promise<void> {
 async function draftOwnRule(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const fromDay = addYears(today, -1)
-  const {subject} = requireCatalogueRule(shippedCatalogue(deps), 'internal-auditors/finding-five-parts')
+  const {subject} = requireCatalogueRule(loadBuiltInRuleCatalogue(deps), 'internal-auditors/finding-five-parts')
   const examples = [
     {key: 'met', day: today, laterDay: addDays(today, 3)},
     {key: 'breached', day: today, laterDay: addDays(today, 20)},
@@ -104,7 +104,7 @@ async function draftOwnRule(deps: Deps): Promise<void> {
   }
   const unitId = (await findRootUnitId(deps.db)) ?? ''
   const typed = {path: compliancePaths.change(`new/${subject.name}/within`), values: {...choices, title: file.title.th}}
-  const id = await runnerOnDate(deps, today)('chief-auditor', (tx) =>
+  const id = await createBackdatedRunner(deps, today)('chief-auditor', (tx) =>
     draftRuleChange(tx, deps, {
       unitId,
       keeper: 'chief-auditor',

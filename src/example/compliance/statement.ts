@@ -2,12 +2,12 @@ import type {Deps} from '#core'
 import {beginStatementEdition, proposeStatementEdition} from '#modules/compliance/statement/edition.actions.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 
 /** The head of HR prepares last year's statement of compliance, and the governor signs it. */
 export async function signLastStatement(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const as = runnerOnDate(deps, today)
+  const as = createBackdatedRunner(deps, today)
   const id = await as('hr-head', (tx) => beginStatementEdition(tx, fiscalYearOf(today) - 1, null))
   const request = await as('hr-head', (tx) => proposeStatementEdition(tx, deps, id, {route: 'governor', note: null}))
   await as('governor', (tx) =>

@@ -8,7 +8,11 @@ import {
   saveAssessmentComponents,
   submitAssessment,
 } from '#modules/control/assessment/assessment.actions.ts'
-import {assessmentById, listReportAssessments, rowsOfReport} from '#modules/control/assessment/assessment.store.ts'
+import {
+  assessmentById,
+  listAssessmentRowsOfReport,
+  listReportAssessments,
+} from '#modules/control/assessment/assessment.store.ts'
 import {
   addRisk,
   beginRiskPlan,
@@ -18,7 +22,7 @@ import {
 } from '#modules/control/plan/plan.actions.ts'
 import {listPlannedRisks, planById} from '#modules/control/plan/plan.store.ts'
 import {
-  mergeReport,
+  mergeAssessmentsIntoReport,
   proposeReport,
   requestAgencyAssessments,
   sendReport,
@@ -29,8 +33,8 @@ import {reportById} from '#modules/control/report/report.store.ts'
 import {findUnitByName} from '#modules/personnel'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {hasDateArrived, runnerOnDate} from '../acting.ts'
-import {opennessDemo} from '../duties/openness.ts'
+import {createBackdatedRunner, hasDateArrived} from '../acting.ts'
+import {seedTransparencyDisclosures} from '../duties/openness.ts'
 import {seedDutyYears} from '../duties/years.ts'
 import {controlText as text} from './texts/index.ts'
 
@@ -47,7 +51,7 @@ const risks = [
 ] as const
 
 const decide = (deps: Deps, day: string, id: string, outcome: 'approve' | 'note' | 'sign') =>
-  runnerOnDate(deps, day)('governor', (tx, then) =>
+  createBackdatedRunner(deps, day)('governor', (tx, then) =>
     signApprovalRequest(tx, then, id, {outcome, words: null, returnTo: null, version: 1}),
   )
 
@@ -56,7 +60,7 @@ const versionOf = async (row: Promise<{version: number} | undefined>) => (await 
 async function seedRiskPlan(deps: Deps, unitId: string, year: number, isOver: boolean): Promise<void> {
   const before = addDays(fiscalYearStart(year), -10)
   const end = addDays(fiscalYearEnd(year), -12)
-  const [id, paper] = await runnerOnDate(deps, before)(secretary, async (tx, then) => {
+  const [id, paper] = await createBackdatedRunner(deps, before)(secretary, async (tx, then) => {
     const id = await beginRiskPlan(tx, unitId, year, true)
     const usual = {response: 'reduce', owner: text.riskOwner, dueOn: end} as const
     for (const risk of isOver ? risks : []) await addRisk(tx, id, {...risk, ...usual})
@@ -64,7 +68,7 @@ async function seedRiskPlan(deps: Deps, unitId: string, year: number, isOver: bo
   })
   await decide(deps, before, paper, 'approve')
   if (!isOver) return
-  const report = await runnerOnDate(deps, end)(secretary, async (tx, then) => {
+  const report = await createBackdatedRunner(deps, end)(secretary, async (tx, then) => {
     const done = {progress: 'done', progressWords: text.measuresCompleted} as const
     for (const {id: risk, likelihood, impact, version} of await listPlannedRisks(tx.db, id))
       await recordRiskResult(tx, id, risk, {...done, likelihoodAfter: likelihood - 1, impactAfter: impact}, version)
@@ -78,7 +82,7 @@ const reportSentAfterDays = 83
 /** Seeds a year's internal control report, with every step whose date has arrived. */
 async function seedControlReport(deps: Deps, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
   const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
-  const on = (days: number) => (hasDateArrived(deps, after(days)) ? runnerOnDate(deps, after(days)) : null)
+  const on = (days: number) => (hasDateArrived(deps, after(days)) ? createBackdatedRunner(deps, after(days)) : null)
   const id = await on(15)?.(secretary, (tx) =>
     requestAgencyAssessments(tx, unitId, {fiscalYear, dueOn: after(61), agencies}),
   )
@@ -96,9 +100,9 @@ async function seedControlReport(deps: Deps, unitId: string, agencies: string[],
     ...text.components,
     verdict: 'adequate' as const,
     addressee: 'ปลัดกระทรวงมหาดไทย',
-    rows: (await rowsOfReport(deps.db, id)).map((it) => it.id),
+    rows: (await listAssessmentRowsOfReport(deps.db, id)).map((it) => it.id),
   }
-  await on(68)?.(secretary, (tx) => mergeReport(tx, id, merged, version))
+  await on(68)?.(secretary, (tx) => mergeAssessmentsIntoReport(tx, id, merged, version))
   await on(76)?.('chief-auditor', async (tx, then) => {
     const observations = text.reviewObservations
     await writeReview(tx, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
@@ -123,12 +127,12 @@ export async function demo(deps: Deps): Promise<void> {
   await seedRiskPlan(deps, unitId, fiscalYear, false)
   await seedControlReport(deps, unitId, agencies.slice(0, 2), fiscalYear - 1)
   if (hasDateArrived(deps, addDays(fiscalYearEnd(fiscalYear - 1), reportSentAfterDays))) {
-    const now = runnerOnDate(deps, today)
+    const now = createBackdatedRunner(deps, today)
     const dueOn = addDays(fiscalYearEnd(fiscalYear), 61)
     const id = await now(secretary, (tx) => requestAgencyAssessments(tx, unitId, {fiscalYear, dueOn, agencies}))
     const treasury = (await listReportAssessments(deps.db, id)).find((each) => each.unitId === agencies[0])
     await now('unit-head', (tx) => copyPreviousAssessment(tx, treasury?.id ?? ''))
   }
   await seedDutyYears(deps, 'control', secretary)
-  await opennessDemo(deps)
+  await seedTransparencyDisclosures(deps)
 }

@@ -29,7 +29,7 @@ const letter = {
  * Registers four more example petitions. The first demonstrates three features: merging duplicates, redacting personal
  * data, and revealing the petitioner's identity.
  */
-export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
+export const seedFrontDeskPetitions = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
   transact(deps, head, async (tx) => {
     const fields = {
       ...newMatterFields,

@@ -8,7 +8,7 @@ import {
   linkMatterToOuting,
   planOuting,
   postponeOuting,
-  reportOuting,
+  recordOutingResults,
 } from '#modules/damrongtham/mobile/outing.actions.ts'
 import {serviceKey} from '#modules/damrongtham/mobile/outing.ts'
 import {addDays} from '#thai'
@@ -37,7 +37,7 @@ async function outingsDemo(tx: Tx, unitId: string): Promise<void> {
     else if (days < 0) {
       const counts = {ให้คำปรึกษากฎหมาย: 12, ทะเบียนและบัตร: 20 - days / 7, สุขภาพ: 45}
       const served = Object.entries(counts).map(([service, count]) => ({key: serviceKey(service), count}))
-      await reportOuting(tx, id, {version, people: 70 - days / 7, served, remarks: null, ...noPictures})
+      await recordOutingResults(tx, id, {version, people: 70 - days / 7, served, remarks: null, ...noPictures})
     }
   }
 }
@@ -56,7 +56,7 @@ async function lastOutingDemo(tx: Tx, unitId: string): Promise<void> {
   await linkMatterToOuting(tx, matter, {mobile})
 }
 
-export const fieldDemo = (deps: Deps, officer: Caller, unitId: string): Promise<void> =>
+export const seedMobileServiceAndSiteVisits = (deps: Deps, officer: Caller, unitId: string): Promise<void> =>
   transact(deps, officer, async (tx) => {
     await outingsDemo(tx, unitId)
     await lastOutingDemo(tx, unitId)

@@ -14,11 +14,11 @@ import {findOpenAccountId} from '#services/accounts'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {changeSetting} from '#services/settings'
 import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
-import {buildDemoCaller, callerNamed, depsOnDate, runnerOnDate} from '../acting.ts'
-import {deskDemo} from './desk.ts'
-import {fieldDemo} from './field.ts'
+import {buildDemoCaller, createBackdatedRunner, depsOnDate, loadDemoCallerByUsername} from '../acting.ts'
+import {seedFrontDeskPetitions} from './desk.ts'
+import {seedMobileServiceAndSiteVisits} from './field.ts'
 import {advanceDemoMatters, type DemoMatter} from './matter-progress.ts'
-import {permissionDemo} from './permission.ts'
+import {seedPermitApplications} from './permission.ts'
 import {demoPetitions, firstNames, lastNames} from './stories.ts'
 import {deskText as text} from './texts/index.ts'
 
@@ -95,7 +95,7 @@ async function delegateLetters(deps: Deps, unitId: string): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
   const fromDay = fiscalYearStart(year - 1)
   const accountId = (await findOpenAccountId(deps.db, 'head-of-office')) ?? ''
-  const act = runnerOnDate(deps, fromDay)
+  const act = createBackdatedRunner(deps, fromDay)
   const id = await act('front-office', (tx, then) =>
     recordMandate(tx, then, {
       kind: 'delegated',
@@ -118,8 +118,8 @@ async function delegateLetters(deps: Deps, unitId: string): Promise<void> {
 export async function demo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
-  const officer = await callerNamed(deps, 'centre-officer')
-  const head = await callerNamed(deps, 'centre-head')
+  const officer = await loadDemoCallerByUsername(deps, 'centre-officer')
+  const head = await loadDemoCallerByUsername(deps, 'centre-head')
   const lists = await loadCentreLists(deps.db, today)
   const planned = Array.from({length: matterCount}, (_, at) => matterAt(at, today, lists))
   await seedExpiredMatters(deps, head, unitId, lists)
@@ -133,9 +133,9 @@ export async function demo(deps: Deps): Promise<void> {
     })
   await delegateLetters(deps, unitId)
   await advanceDemoMatters(deps, head, examples)
-  await transact(deps, head, (tx) => permissionDemo(tx, deps))
-  await fieldDemo(deps, officer, unitId)
-  await deskDemo(deps, head, unitId)
+  await transact(deps, head, (tx) => seedPermitApplications(tx, deps))
+  await seedMobileServiceAndSiteVisits(deps, officer, unitId)
+  await seedFrontDeskPetitions(deps, head, unitId)
   await transact(deps, officer, async (tx) => {
     const ended = await matters.all(tx.db, tx.ability).where('closedOn', '<', addDays(today, -14)).execute()
     for (const {id, number, fiscalYear, version} of ended) {

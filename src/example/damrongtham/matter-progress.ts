@@ -4,13 +4,13 @@ import {type Caller, type Deps, type Tx, transact} from '#core'
 import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
 import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
 import {handOverMatter} from '#modules/damrongtham/handover/handover.actions.ts'
-import {loadLinkDeadlines} from '#modules/damrongtham/link/clock.ts'
-import {recordLinkAct} from '#modules/damrongtham/link/entry.actions.ts'
-import {proposeLinkLetter} from '#modules/damrongtham/link/letter.actions.ts'
+import {loadReferralDeadlines} from '#modules/damrongtham/link/clock.ts'
+import {recordReferralEntry} from '#modules/damrongtham/link/entry.actions.ts'
+import {proposeReferralLetter} from '#modules/damrongtham/link/letter.actions.ts'
 import {listRecipientAgencies} from '#modules/damrongtham/link/letter.ts'
-import {linkSubject} from '#modules/damrongtham/link/link.ts'
-import {issueDueLinkReminders} from '#modules/damrongtham/link/remind.ts'
-import type {LinkActName} from '#modules/damrongtham/link/tables.ts'
+import {referralSubject} from '#modules/damrongtham/link/link.ts'
+import {issueDueReferralReminders} from '#modules/damrongtham/link/remind.ts'
+import type {ReferralEntryTypeName} from '#modules/damrongtham/link/tables.ts'
 import {formatMatterLocation} from '#modules/damrongtham/matter/matter.page.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
@@ -22,7 +22,7 @@ import {findUnitByName} from '#modules/personnel'
 import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {RequestState} from '#web'
-import {callerNamed, depsOnDate} from '../acting.ts'
+import {depsOnDate, loadDemoCallerByUsername} from '../acting.ts'
 import type {DemoPetition} from './stories.ts'
 import {casesText, handlingText} from './texts/index.ts'
 
@@ -83,7 +83,7 @@ export async function advanceDemoMatters(deps: Deps, head: Caller, examples: rea
     }
   }
   await transact(deps, head, async (tx) => {
-    await consumerDemo(
+    await seedConsumerDisputes(
       tx,
       deps,
       disputes.map(({matter}) => matter),
@@ -145,7 +145,7 @@ const purchases: Record<string, Record<string, string>> = {
 /**
  * Seeds a dispute for each accepted consumer case. Each follows a different scenario, as far as the case's age allows.
  */
-export async function consumerDemo(
+export async function seedConsumerDisputes(
   tx: Tx,
   deps: Deps,
   matters: readonly Pick<MatterTable, 'id' | 'title' | 'receivedOn'>[],
@@ -193,7 +193,7 @@ const referralSteps = {
     ['answer', 11],
     ['accepted', 11],
   ],
-} satisfies Record<string, [LinkActName, number][]>
+} satisfies Record<string, [ReferralEntryTypeName, number][]>
 
 /**
  * The referral of an example case. `agency` is part of the agency's name, and defaults to the case's district. Steps
@@ -201,7 +201,7 @@ const referralSteps = {
  */
 type LinkStory = {matter: MatterTable; until: keyof typeof referralSteps; agency?: string; answer?: string}
 
-const payload: Partial<Record<LinkActName, string>> = {
+const payload: Partial<Record<ReferralEntryTypeName, string>> = {
   progress: handlingText.agency.progress,
   'not-ours': handlingText.agency.outsideRemit,
   answer: handlingText.agency.answer,
@@ -209,13 +209,13 @@ const payload: Partial<Record<LinkActName, string>> = {
 
 async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void> {
   const today = deps.clock.today()
-  const officer = await callerNamed(deps, 'centre-officer')
-  const chief = await callerNamed(deps, 'head-of-office')
-  const contact = await callerNamed(deps, 'district-contact')
+  const officer = await loadDemoCallerByUsername(deps, 'centre-officer')
+  const chief = await loadDemoCallerByUsername(deps, 'head-of-office')
+  const contact = await loadDemoCallerByUsername(deps, 'district-contact')
   const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) => transact(depsOnDate(deps, day), who, act)
   const agencies = await listRecipientAgencies(deps.db, stories[0]?.matter.unitId ?? '', today)
   const among = (part: string) => agencies.find(({name}) => name.includes(part))
-  const clock = await loadLinkDeadlines(deps, deps.db)
+  const clock = await loadReferralDeadlines(deps, deps.db)
   for (const {matter, until, agency = `อำเภอ${matter.district}`, answer} of stories) {
     const {title, what, receivedOn} = matter
     const agencyId = among(agency)?.id ?? null
@@ -228,10 +228,10 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
       soFar: 'not-yet',
       needed: null,
     } as const
-    const id = await on(receivedOn, officer, (tx) => proposeLinkLetter(tx, deps, matter.id, letter))
+    const id = await on(receivedOn, officer, (tx) => proposeReferralLetter(tx, deps, matter.id, letter))
     if (until === 'proposed') continue
     await on(receivedOn, chief, async (tx) => {
-      const approvalRequest = await findOpenDecision(tx.db, linkSubject, id)
+      const approvalRequest = await findOpenDecision(tx.db, referralSubject, id)
       await signApprovalRequest(tx, deps, approvalRequest?.id ?? '', {
         outcome: 'approve',
         words: null,
@@ -239,7 +239,7 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
         version: 1,
       })
     })
-    for (const [name, days] of referralSteps[until] as [LinkActName, number][]) {
+    for (const [name, days] of referralSteps[until] as [ReferralEntryTypeName, number][]) {
       const day = addDays(receivedOn, days)
       if (day > today) break
       const text = (name === 'answer' ? answer : null) ?? payload[name] ?? null
@@ -251,11 +251,11 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
         words: text,
       }
       const who = name !== 'accepted' && agency.includes('ดอนตาล') ? contact : officer
-      await on(day, who, (tx) => recordLinkAct(tx, deps, {id, name, version: null}, input))
+      await on(day, who, (tx) => recordReferralEntry(tx, deps, {id, name, version: null}, input))
     }
     if (until !== 'sent') continue
     for (const day of [0, 1, 2].map((input) => clock.nextReminder(receivedOn, input)))
-      if (day !== null && day <= today) await on(day, officer, (tx) => issueDueLinkReminders(tx, deps, clock, id))
+      if (day !== null && day <= today) await on(day, officer, (tx) => issueDueReferralReminders(tx, deps, clock, id))
   }
 }
 

@@ -15,7 +15,7 @@ import {permitsText as text} from './texts/index.ts'
 const documents = [text.documents.form, text.documents.identityCard, text.documents.map]
 const steps = text.steps
 
-export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
+export async function seedPermitApplications(tx: Tx, deps: Deps): Promise<void> {
   const ago = (days: number) => addDays(tx.today, -days)
   const manual = (title: string, agency: string, days: string, fee: string) =>
     publishManual(

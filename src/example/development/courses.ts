@@ -17,7 +17,7 @@ import {saveDevelopmentYear} from '#modules/development/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {loadActorByUsername} from '#services/accounts'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {buildDemoCaller, todayAtLatest} from '../acting.ts'
+import {buildDemoCaller, capDateAtToday} from '../acting.ts'
 import {seedDutyYears} from '../duties/years.ts'
 import {coursesText as text} from './texts/index.ts'
 
@@ -43,7 +43,7 @@ const courses = [
   },
 ] as const
 
-export async function developmentDemo(deps: Deps): Promise<void> {
+export async function seedCoursesAndDevelopmentPlans(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const year = fiscalYearOf(today)
   const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
@@ -58,7 +58,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   const now = () => [deps.clock.now(), `${today}T03:00:00.000Z`].sort()[0] ?? ''
   const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
     transact(
-      {...deps, clock: fixedInstantClock(todayAtLatest(deps, day), now())},
+      {...deps, clock: fixedInstantClock(capDateAtToday(deps, day), now())},
       await buildDemoCaller(deps, actor),
       act,
     )

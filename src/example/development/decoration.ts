@@ -2,18 +2,18 @@
 // progress.
 
 import {type Deps, transact} from '#core'
-import {applyDecorationStep, canEditDecorationRow} from '#modules/development/decoration/decoration.actions.ts'
+import {applyDecorationBulkAction, canEditDecorationRow} from '#modules/development/decoration/decoration.actions.ts'
 import {
   decorationOfficialsFilter,
   streamDecorationRows,
   toBuddhistCalendarYear,
 } from '#modules/development/decoration/list.ts'
 import {buddhistOffset} from '#thai'
-import {callerNamed} from '../acting.ts'
+import {loadDemoCallerByUsername} from '../acting.ts'
 import {decorationsText as text} from './texts/index.ts'
 
-export async function decorationsDemo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'hr-officer')
+export async function seedDecorationNominations(deps: Deps): Promise<void> {
+  const caller = await loadDemoCallerByUsername(deps, 'hr-officer')
   await transact(deps, caller, async (tx) => {
     const now = toBuddhistCalendarYear(tx.today)
     async function proposed(year: number, count: number) {
@@ -24,15 +24,15 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
         .filter((row) => row.view === 'reach' && canEditDecorationRow(tx, row))
         .slice(0, count)
         .map(({id}) => id)
-      await applyDecorationStep(tx, {year, view: 'reach'}, {ids})
+      await applyDecorationBulkAction(tx, {year, view: 'reach'}, {ids})
       return ids
     }
     const year = now - 1
     const [refused = '', ...ids] = await proposed(now - 1, 7)
     const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
-    await applyDecorationStep(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
-    await applyDecorationStep(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: text.whyDropped})
-    await applyDecorationStep(
+    await applyDecorationBulkAction(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
+    await applyDecorationBulkAction(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: text.whyDropped})
+    await applyDecorationBulkAction(
       tx,
       {year, view: 'sent'},
       {ids},

@@ -6,9 +6,9 @@ import {decorationListType, developmentPlanType} from '#modules/development/docu
 import {findUnitByName} from '#modules/personnel'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 
-export async function documentsDemo(deps: Deps): Promise<void> {
+export async function seedApprovedDevelopmentDocuments(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const fiscalYear = fiscalYearOf(today)
   const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
@@ -16,7 +16,7 @@ export async function documentsDemo(deps: Deps): Promise<void> {
     [developmentPlanType, fiscalYear, addDays(fiscalYearStart(fiscalYear), 40)],
     [decorationListType, toBuddhistCalendarYear(today), today],
   ] as const) {
-    const act = runnerOnDate(deps, day)
+    const act = createBackdatedRunner(deps, day)
     const requestId = await act('hr-officer', async (tx, then) =>
       proposeDevelopmentDocument(tx, then, await ensureDevelopmentDocument(tx, {unitId, matter, year}), {
         route: 'governor',

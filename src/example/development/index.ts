@@ -1,12 +1,12 @@
 // The example province's courses, development plans and decorations.
 
 import type {Deps} from '#core'
-import {developmentDemo} from './courses.ts'
-import {decorationsDemo} from './decoration.ts'
-import {documentsDemo} from './documents.ts'
+import {seedCoursesAndDevelopmentPlans} from './courses.ts'
+import {seedDecorationNominations} from './decoration.ts'
+import {seedApprovedDevelopmentDocuments} from './documents.ts'
 
 export async function demo(deps: Deps): Promise<void> {
-  await developmentDemo(deps)
-  await decorationsDemo(deps)
-  await documentsDemo(deps)
+  await seedCoursesAndDevelopmentPlans(deps)
+  await seedDecorationNominations(deps)
+  await seedApprovedDevelopmentDocuments(deps)
 }

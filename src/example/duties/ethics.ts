@@ -42,7 +42,7 @@ async function approveDocument(all: Deps, dutyId: string, kind: EthicsDocumentKi
   })
 }
 
-export async function ethicsDemo(all: Deps): Promise<void> {
+export async function seedEthicsRecords(all: Deps): Promise<void> {
   const hr = runnerForAccount(all, 'hr-officer')
   const official = runnerForAccount(all, 'official')
   const today = all.clock.today()

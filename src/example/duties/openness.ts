@@ -87,7 +87,7 @@ async function plan(tx: Tx, unitId: string, fiscalYear: number, today: string): 
   }
 }
 
-export async function opennessDemo(all: Deps): Promise<void> {
+export async function seedTransparencyDisclosures(all: Deps): Promise<void> {
   const on = runnerForAccount(all, 'hr-officer')
   const today = all.clock.today()
   const now = fiscalYearOf(today)

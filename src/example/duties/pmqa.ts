@@ -18,7 +18,7 @@ import {findUnitByName} from '#modules/personnel'
 import {loadActorByUsername} from '#services/accounts'
 import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
-import {todayAtLatest} from '../acting.ts'
+import {capDateAtToday} from '../acting.ts'
 import {pmqaText as text} from './texts/index.ts'
 import {runnerForAccount} from './years.ts'
 
@@ -46,12 +46,12 @@ async function answerItems(tx: Tx, deps: Deps, id: string, maxItems: number, met
   }
 }
 
-export async function pmqaDemo(all: Deps): Promise<void> {
+export async function seedPmqaAssessments(all: Deps): Promise<void> {
   const hr = runnerForAccount(all, 'hr-officer')
   const today = all.clock.today()
   const year = fiscalYearOf(today)
   const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''
-  const day = (days: number) => todayAtLatest(all, addDays(fiscalYearStart(year), days))
+  const day = (days: number) => capDateAtToday(all, addDays(fiscalYearStart(year), days))
   const ownerId = (await loadActorByUsername(all, 'head-of-office')).accountId ?? ''
   const last = await hr(day(-330), async (tx, deps) => {
     const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})

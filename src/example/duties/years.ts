@@ -9,14 +9,14 @@ import {assignDutyItems, finishDutyItem} from '#modules/duties/item/item.actions
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed, depsOnDate, hasDateArrived, todayAtLatest} from '../acting.ts'
+import {capDateAtToday, depsOnDate, hasDateArrived, loadDemoCallerByUsername} from '../acting.ts'
 
 /** Acts as an account of the example on a day. */
 export const runnerForAccount =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
     const deps = depsOnDate(all, day)
-    const caller = await callerNamed(all, account)
+    const caller = await loadDemoCallerByUsername(all, account)
     return transact(deps, caller, (tx) => act(tx, deps))
   }
 
@@ -69,7 +69,7 @@ export async function seedDutyYears(
     ...done.filter(({dueOn}) => closes || dueOn < today).map((item) => ({item, of: year - 1})),
     ...begun.filter(({dueOn}) => dueOn < today).map((item) => ({item, of: year})),
   ]
-  for (const [day, some] of Map.groupBy(due, ({item}) => todayAtLatest(all, item.dueOn)))
+  for (const [day, some] of Map.groupBy(due, ({item}) => capDateAtToday(all, item.dueOn)))
     await on(day, async (tx, deps) => {
       for (const {item, of} of some) await completeItem(tx, deps, item, of)
     })

@@ -2,12 +2,12 @@
 import {
   approvedDocketStep,
   complaintAcceptedStep,
+  complaintAcknowledgementStep,
   complaintEntryStep,
   type DocketScenario,
   docketFormStep,
   grievanceFilingStep,
-  headOfOfficeAgrees,
-  receiptSent,
+  headOfOfficeAgreementStep,
 } from './docket-steps.ts'
 import {complaintsText as text} from './texts/index.ts'
 
@@ -49,7 +49,7 @@ const awaitingGovernor: DocketScenario = [
       marks: ['signed', 'identified', 'enough'],
       words: text.fishStock.screening,
     }),
-    headOfOfficeAgrees,
+    headOfOfficeAgreementStep,
   ],
 ]
 
@@ -62,7 +62,7 @@ const overdue: DocketScenario = [
       what: text.embankment.what,
       name: text.embankment.complainant,
     }),
-    receiptSent,
+    complaintAcknowledgementStep,
   ],
   [63, complaintAcceptedStep(text.embankment.screening)],
   [
@@ -109,7 +109,7 @@ const withoutGrounds: DocketScenario = [
       what: text.vaccine.what,
       name: text.vaccine.complainant,
     }),
-    receiptSent,
+    complaintAcknowledgementStep,
   ],
   [32, complaintAcceptedStep(text.vaccine.screening)],
   [
@@ -134,4 +134,11 @@ const grievance: DocketScenario = [
   ],
 ]
 
-export const complaints = [againstTheHeadOfHr, awaitingGovernor, overdue, referredElsewhere, withoutGrounds, grievance]
+export const demoComplaintScenarios = [
+  againstTheHeadOfHr,
+  awaitingGovernor,
+  overdue,
+  referredElsewhere,
+  withoutGrounds,
+  grievance,
+]

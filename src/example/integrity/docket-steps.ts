@@ -6,14 +6,14 @@ import {complaintEntryFields} from '#modules/integrity/complaint/complaint.ts'
 import {publicComplaintFields} from '#modules/integrity/complaint/letter.ts'
 import type {DocketStepName} from '#modules/integrity/docket/details.ts'
 import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
-import {assignDocketDuty} from '#modules/integrity/docket/guard.ts'
+import {assignPersonToDocket} from '#modules/integrity/docket/guard.ts'
 import {lockDocket, lockDocketForAction} from '#modules/integrity/docket/lock.ts'
 import {fileGrievance} from '#modules/integrity/grievance/grievance.actions.ts'
 import {listInquiryMembers} from '#modules/integrity/inquiry/members.ts'
 import {findDocketStepKind} from '#modules/integrity/kinds.ts'
 import {submitPublicComplaint} from '#modules/integrity/report/report.actions.ts'
 import {resolveOfficialByName} from '#modules/integrity/step/ask.ts'
-import {resolveStepAccused, takeStep} from '#modules/integrity/step/step.actions.ts'
+import {recordOrSubmitDocketStep, resolveStepAccused} from '#modules/integrity/step/step.actions.ts'
 import type {StepKind} from '#modules/integrity/step/step.ts'
 import {buildStepForm} from '#modules/integrity/step/step-form.ts'
 import {buildStepContext} from '#modules/integrity/step/step-write.ts'
@@ -82,7 +82,7 @@ export const publicComplaintStep =
     const officer = await loadActorByUsername(deps, 'hr-officer')
     await as(scene, 'hr-head', async (tx) => {
       const dossier = await addAccused(tx, await lockDocketForAction(tx, scene.docketId, 'assign'), accused)
-      await assignDocketDuty(tx, dossier, officer, 'officer')
+      await assignPersonToDocket(tx, dossier, officer, 'officer')
     })
   }
 
@@ -109,7 +109,7 @@ export const docketFormStep =
       const present = listInquiryMembers(at, tx.today).map(({key}) => key)
       const nextNumber = () => (kind.isOrder ? scene.orderNumber(tx.today) : scene.letter())
       const letter = first.letter || (kind.letter && name !== 'charged' ? nextNumber() : '')
-      await takeStep(tx, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
+      await recordOrSubmitDocketStep(tx, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
     })
 
 /**
@@ -138,17 +138,17 @@ const signature =
     )
   }
 
-export const headOfOfficeAgrees = signature('head-of-office', 'agree')
+export const headOfOfficeAgreementStep = signature('head-of-office', 'agree')
 
 /** Submits a docket step and has it agreed and approved on the same day. */
 export const approvedDocketStep =
   (kind: DocketStepName, typed: FormInput): DemoDocketStep =>
   async (scene) => {
-    for (const action of [docketFormStep(kind, typed), headOfOfficeAgrees, signature('governor', 'approve')])
+    for (const action of [docketFormStep(kind, typed), headOfOfficeAgreementStep, signature('governor', 'approve')])
       await action(scene)
   }
 
 export const complaintAcceptedStep = (text: string): DemoDocketStep =>
   approvedDocketStep('screened', {end: 'ours', marks: ['signed', 'identified', 'enough'], words: text})
-export const receiptSent = docketFormStep('told', {what: 'receipt'})
-export const servedByHand = {way: 'hand'}
+export const complaintAcknowledgementStep = docketFormStep('told', {what: 'receipt'})
+export const handDeliveryInput = {way: 'hand'}

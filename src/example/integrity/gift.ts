@@ -2,26 +2,31 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {archiveGiftReport} from '#modules/integrity/gift/archive.actions.ts'
-import {decideGift, reportGift, sendGiftReportToMinistry, settleGift} from '#modules/integrity/gift/gift.actions.ts'
+import {
+  decideGift,
+  recordGiftReturnOrHandover,
+  reportGift,
+  sendGiftReportToMinistry,
+} from '#modules/integrity/gift/gift.actions.ts'
 import {giftReportFields, loadGiverAgencyOptions} from '#modules/integrity/gift/gift.fields.ts'
 import {defaultGiftPolicyText, proposeGiftPolicy} from '#modules/integrity/gift/policy.actions.ts'
 import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {parseFields, type RequestState} from '#web'
-import {callerNamed, depsOnDate} from '../acting.ts'
+import {depsOnDate, loadDemoCallerByUsername} from '../acting.ts'
 import {giftsText as text} from './texts/index.ts'
 
 type Typed = RequestState['body']
 
-export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
+export async function seedGiftDeclarations(deps: Deps, provinceId: string): Promise<void> {
   const today = deps.clock.today()
   const ago = (days: number) => addDays(today, -days)
 
   /** Runs `act` as an account on a past date, with the roles that the account has today. */
   async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
     const then = depsOnDate(deps, day)
-    const caller = await callerNamed(deps, account)
+    const caller = await loadDemoCallerByUsername(deps, account)
     return transact(then, caller, (tx) => act(tx, then))
   }
   const report = (account: string, day: Day, typed: Typed) =>
@@ -52,7 +57,13 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
     decideGift(tx, then, silk, {ruling: 'returned', rulingWords: null, version: 1}),
   )
   await as('unit-head', ago(367), (tx, then) =>
-    settleGift(tx, then, silk, {outcome: 'returned', settledOn: ago(367), settledWords: null, files: [], version: 2}),
+    recordGiftReturnOrHandover(tx, then, silk, {
+      outcome: 'returned',
+      settledOn: ago(367),
+      settledWords: null,
+      files: [],
+      version: 2,
+    }),
   )
 
   const clock = await report('governor', ago(10), {

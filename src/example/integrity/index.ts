@@ -7,9 +7,9 @@ import {registerYear} from '#services/registers'
 import {changeSetting, holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
 import {buildDemoCaller} from '../acting.ts'
-import {nextMeetingDemo} from '../committee/offer.ts'
-import {complaints} from './complaints.ts'
-import {giftsDemo} from './gift.ts'
+import {seedNextMeeting} from '../committee/offer.ts'
+import {demoComplaintScenarios} from './complaints.ts'
+import {seedGiftDeclarations} from './gift.ts'
 import {minorCases} from './minor-cases.ts'
 import {seriousCases} from './serious-cases.ts'
 import {officeText as text} from './texts/index.ts'
@@ -31,7 +31,7 @@ export async function demo(deps: Deps): Promise<void> {
   let orders = 10
   const letter = () => `มห 0017.5/ล ${++letters}`
   const orderNumber = (day: Day) => `ลับ ${++orders}/${registerYear(day)}`
-  const days = [...seriousCases, ...minorCases, ...complaints]
+  const days = [...seriousCases, ...minorCases, ...demoComplaintScenarios]
     .flatMap((story) => {
       const scene = {deps, provinceId: province.id, docketId: '', letter, orderNumber}
       return story.map(([ago, ...deeds]) => ({ago, deeds, scene}))
@@ -45,8 +45,8 @@ export async function demo(deps: Deps): Promise<void> {
       await step(scene)
     }
   }
-  await nextMeetingDemo(deps)
-  await giftsDemo(deps, province.id)
+  await seedNextMeeting(deps)
+  await seedGiftDeclarations(deps, province.id)
 }
 
 async function enablePublicComplaints(deps: Deps): Promise<void> {

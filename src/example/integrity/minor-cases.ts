@@ -2,12 +2,12 @@
 import {
   approvedDocketStep,
   complaintAcceptedStep,
+  complaintAcknowledgementStep,
   complaintEntryStep,
   type DocketScenario,
   datedChargeStep,
   docketFormStep,
-  receiptSent,
-  servedByHand,
+  handDeliveryInput,
 } from './docket-steps.ts'
 import {minorCasesText as text} from './texts/index.ts'
 
@@ -21,7 +21,7 @@ const salaryDeductionCase: DocketScenario = [
       evidence: text.vehicle.evidence,
       name: text.vehicle.complainant,
     }),
-    receiptSent,
+    complaintAcknowledgementStep,
   ],
   [86, complaintAcceptedStep(text.vehicle.screening)],
   [67, approvedDocketStep('grounds-decided', {grounds: 'minor', words: text.vehicle.grounds})],
@@ -34,7 +34,7 @@ const salaryDeductionCase: DocketScenario = [
       words: text.vehicle.charge.evidence,
       answerDays: '15',
     }),
-    docketFormStep('charge-served', servedByHand),
+    docketFormStep('charge-served', handDeliveryInput),
   ],
   [53, docketFormStep('heard', {answer: 'admits', words: text.vehicle.defence})],
   [
@@ -46,7 +46,7 @@ const salaryDeductionCase: DocketScenario = [
       cutMonths: '2',
       words: text.vehicle.penalty,
     }),
-    docketFormStep('penalty-served', servedByHand),
+    docketFormStep('penalty-served', handDeliveryInput),
     docketFormStep('payer-told', {to: text.vehicle.payer}),
   ],
   [30, approvedDocketStep('reported-up', {to: 'ministry-subcommittee'})],
@@ -62,7 +62,7 @@ const pendingChargeCase: DocketScenario = [
       what: text.rudeness.what,
       name: text.rudeness.complainant,
     }),
-    receiptSent,
+    complaintAcknowledgementStep,
   ],
   [23, complaintAcceptedStep(text.rudeness.screening)],
   [7, approvedDocketStep('grounds-decided', {grounds: 'minor', words: text.rudeness.grounds})],
@@ -75,7 +75,7 @@ const pendingChargeCase: DocketScenario = [
       words: text.rudeness.charge.evidence,
       answerDays: '15',
     }),
-    docketFormStep('charge-served', servedByHand),
+    docketFormStep('charge-served', handDeliveryInput),
   ],
 ]
 

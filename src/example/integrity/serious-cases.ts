@@ -1,18 +1,18 @@
 // Serious cases of the example.
 import {Refusal} from '#lib'
 import {oldestMeetingDaysAgo} from '../committee/meeting.ts'
-import {secretMatterDemo} from '../committee/offer.ts'
+import {seedConfidentialItemResolution} from '../committee/offer.ts'
 import {
   approvedDocketStep,
   complaintAcceptedStep,
+  complaintAcknowledgementStep,
   complaintEntryStep,
   type DemoDocketStep,
   type DocketScenario,
   datedChargeStep,
   docketFormStep,
+  handDeliveryInput,
   publicComplaintStep,
-  receiptSent,
-  servedByHand,
 } from './docket-steps.ts'
 import {seriousCasesText} from './texts/index.ts'
 
@@ -37,7 +37,7 @@ const toSubcommittee = (text: string) => approvedDocketStep('sent-to-committee',
 const beforeSubcommittee =
   (resolution: string): DemoDocketStep =>
   ({deps}) =>
-    secretMatterDemo(deps, resolution)
+    seedConfidentialItemResolution(deps, resolution)
 
 const appealWon: DocketScenario = [
   [
@@ -49,7 +49,7 @@ const appealWon: DocketScenario = [
       evidence: seriousCasesText.survey.evidence,
       name: seriousCasesText.survey.complainant,
     }),
-    receiptSent,
+    complaintAcknowledgementStep,
   ],
   [534, complaintAcceptedStep(seriousCasesText.survey.screening)],
   [
@@ -61,7 +61,7 @@ const appealWon: DocketScenario = [
       words: seriousCasesText.survey.title,
     }),
   ],
-  [508, docketFormStep('chair-informed'), docketFormStep('order-served', servedByHand)],
+  [508, docketFormStep('chair-informed'), docketFormStep('order-served', handDeliveryInput)],
   [504, meeting('first', seriousCasesText.survey.firstMeeting)],
   [
     471,
@@ -73,7 +73,7 @@ const appealWon: DocketScenario = [
       words: seriousCasesText.survey.charge.evidence,
       answerDays: '15',
     }),
-    docketFormStep('charge-served', servedByHand),
+    docketFormStep('charge-served', handDeliveryInput),
   ],
   [459, docketFormStep('heard', {answer: 'denies', words: seriousCasesText.survey.defence})],
   [
@@ -97,7 +97,7 @@ const appealWon: DocketScenario = [
       section: '85 (7)',
       words: seriousCasesText.survey.penalty,
     }),
-    docketFormStep('penalty-served', servedByHand),
+    docketFormStep('penalty-served', handDeliveryInput),
   ],
   [374, approvedDocketStep('reported-up', {to: 'ministry-subcommittee'})],
   [368, docketFormStep('appealed', {letter: 'นร 1010.3/41', words: seriousCasesText.survey.appeal})],
@@ -126,7 +126,7 @@ const anonymous: DocketScenario = [
       evidence: seriousCasesText.kickback.evidence,
       signed: 'no',
     }),
-    receiptSent,
+    complaintAcknowledgementStep,
   ],
   [
     98,
@@ -167,7 +167,7 @@ const anonymous: DocketScenario = [
   [
     53,
     docketFormStep('chair-informed'),
-    docketFormStep('order-served', servedByHand),
+    docketFormStep('order-served', handDeliveryInput),
     approvedDocketStep('nacc-told', {to: seriousCasesText.kickback.naccAddressee}),
   ],
   [49, meeting('first', seriousCasesText.kickback.firstMeeting, 'unit-contact')],

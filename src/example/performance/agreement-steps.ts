@@ -37,7 +37,7 @@ type IndicatorDefinition = Pick<DemoIndicator, 'name' | 'weight' | 'measure' | '
 }
 
 /** The indicator as a form would send it. */
-export const indicatorInput = ({weight, targets, ...rest}: IndicatorDefinition): IndicatorInput => ({
+export const toIndicatorFormInput = ({weight, targets, ...rest}: IndicatorDefinition): IndicatorInput => ({
   ...rest,
   ...targetsOfInput(targets.map(toStoredUnits)),
   weight: weight * 100,
@@ -81,7 +81,7 @@ export async function submitAndSignAgreement(
 
 /** Adds an indicator to a draft, with its formula and the targets of its periods. */
 export async function addDemoIndicator(tx: Tx, agreementId: string, indicator: DemoIndicator): Promise<void> {
-  const id = await addIndicator(tx, agreementId, indicatorInput(indicator))
+  const id = await addIndicator(tx, agreementId, toIndicatorFormInput(indicator))
   const {prorated = false, parts} = indicator
   if (!prorated && !parts) return
   const [numeratorName = null, denominatorName = null] = parts ?? []

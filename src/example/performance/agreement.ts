@@ -21,14 +21,14 @@ import {
 import {
   addDemoIndicator,
   amendAgreementInMarch,
-  indicatorInput,
   seedPeriodResults,
   submitAndSignAgreement,
+  toIndicatorFormInput,
   verifyDemoReport,
 } from './agreement-steps.ts'
 import {agreementsText as text} from './texts/index.ts'
 
-export async function agreementsDemo(deps: Deps): Promise<void> {
+export async function seedPerformanceAgreements(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
   await seedLastYear(deps, year - 1)
   await seedThisYear(deps, year)
@@ -103,7 +103,7 @@ async function seedSignedAgreements(deps: Deps, year: number): Promise<SignedAgr
       const id = await draft('governor.agency', unit)
       for (const {name, weight} of carries)
         await cascadeIndicator(tx, above.get(name) ?? '', {agreements: [id], weight: weight * 100})
-      for (const each of own) await addIndicator(tx, id, indicatorInput(each))
+      for (const each of own) await addIndicator(tx, id, toIndicatorFormInput(each))
       offices.push({id, account})
     }
     return {province, offices}
@@ -146,7 +146,7 @@ async function seedSubordinateAgreements(deps: Deps, year: number, officeId: str
     await runAsAccount(then, 'hr-head', (tx) =>
       cascadeIndicator(tx, above.get(carries.name) ?? '', {agreements: [id], weight: carries.weight * 100}),
     )
-    await runAsAccount(then, account, (tx) => addIndicator(tx, id, indicatorInput(own)))
+    await runAsAccount(then, account, (tx) => addIndicator(tx, id, toIndicatorFormInput(own)))
     await submitAndSignAgreement(deps, day, id, ['head-of-office'], account)
   }
 }

@@ -9,7 +9,12 @@ import {
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {buildDemoCaller} from '../acting.ts'
-import {type DemoAppraisalShare, listDemoShares, listFormsAwaiting, mapItemIdsByShare} from './calibration.store.ts'
+import {
+  type DemoAppraisalSegment,
+  listDemoAppraisalSegments,
+  listFormsAwaiting,
+  mapItemIdsByAppraisalSegment,
+} from './calibration.store.ts'
 import {appraisalsText as text} from './texts/index.ts'
 
 type Superior = {officialId: string | null; office: string | null; name: string}
@@ -35,15 +40,15 @@ const indicators = [
   {name: text.service.name, target: text.service.target, weight: 4000},
 ]
 
-const assessorOf = ({assessorId, assessorOffice, assessorName}: DemoAppraisalShare): Superior => ({
+const assessorOf = ({assessorId, assessorOffice, assessorName}: DemoAppraisalSegment): Superior => ({
   officialId: assessorId,
   office: assessorOffice,
   name: assessorName,
 })
 
 async function forEachAppraiser(
-  shares: DemoAppraisalShare[],
-  act: (superior: Superior, own: DemoAppraisalShare[], at: number) => Promise<void>,
+  shares: DemoAppraisalSegment[],
+  act: (superior: Superior, own: DemoAppraisalSegment[], at: number) => Promise<void>,
 ) {
   const groups = [...Map.groupBy(shares, ({assessorId, assessorOffice}) => assessorId ?? assessorOffice ?? '').values()]
   for (const [at, own] of groups.entries()) if (own[0]) await act(assessorOf(own[0]), own, at)
@@ -55,7 +60,7 @@ export async function seedAgreedIndicators(
   round: AppraisalRoundTable,
   takesPart: (at: number) => boolean = () => true,
 ): Promise<void> {
-  await forEachAppraiser(await listDemoShares(deps.db, round.id), async (superior, own, at) => {
+  await forEachAppraiser(await listDemoAppraisalSegments(deps.db, round.id), async (superior, own, at) => {
     if (!takesPart(at)) return
     await runAsOfficial(deps, superior, async (tx) => {
       for (const {id: shareId, appraisalId, version} of own)
@@ -66,8 +71,8 @@ export async function seedAgreedIndicators(
 
 /** One official in three assesses their own work. */
 export async function seedSelfAppraisals(deps: Deps, round: AppraisalRoundTable): Promise<void> {
-  const items = await mapItemIdsByShare(deps.db, round.id)
-  const some = (await listDemoShares(deps.db, round.id)).filter((_, at) => at % 3 === 0)
+  const items = await mapItemIdsByAppraisalSegment(deps.db, round.id)
+  const some = (await listDemoAppraisalSegments(deps.db, round.id)).filter((_, at) => at % 3 === 0)
   for (const {id: shareId, appraisalId, version, officialId, officialName} of some) {
     const own = (items.get(shareId) ?? []).map((id, place) => ({id, level: place % 4 === 0 ? 400 : 500, note: null}))
     const comment = text.selfAssessment
@@ -81,9 +86,9 @@ export async function seedSelfAppraisals(deps: Deps, round: AppraisalRoundTable)
 const levels = [420, 450, 385, 470, 410, 435, 360, 455, 425, 480, 395, 440, 405, 460, 330, 415, 445, 430, 375, 290]
 
 export async function seedAppraisalScores(deps: Deps, round: AppraisalRoundTable): Promise<void> {
-  const items = await mapItemIdsByShare(deps.db, round.id)
+  const items = await mapItemIdsByAppraisalSegment(deps.db, round.id)
   let turn = 0
-  await forEachAppraiser(await listDemoShares(deps.db, round.id), (superior, own, at) =>
+  await forEachAppraiser(await listDemoAppraisalSegments(deps.db, round.id), (superior, own, at) =>
     runAsOfficial(deps, superior, async (tx) => {
       for (const {id: shareId, appraisalId, version} of own) {
         const level = Math.min(500, (levels[turn++ % levels.length] ?? 400) + (at % 5) * 8 - 16)

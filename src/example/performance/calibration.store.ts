@@ -7,7 +7,7 @@ type Name = {title: string | null; firstName: string | null; surname: string | n
 const nameOf = ({title, firstName, surname}: Name): string =>
   title === null || firstName === null || surname === null ? '' : fullName({title, firstName, surname})
 
-export type DemoAppraisalShare = {
+export type DemoAppraisalSegment = {
   id: string
   appraisalId: string
   version: number
@@ -19,7 +19,7 @@ export type DemoAppraisalShare = {
   officialName: string
 }
 
-export async function listDemoShares(db: Reader, roundId: string): Promise<DemoAppraisalShare[]> {
+export async function listDemoAppraisalSegments(db: Reader, roundId: string): Promise<DemoAppraisalSegment[]> {
   const rows = await db
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
@@ -47,7 +47,7 @@ export async function listDemoShares(db: Reader, roundId: string): Promise<DemoA
 }
 
 /** Returns the item IDs of each appraisal segment in a round, keyed by segment ID. */
-export async function mapItemIdsByShare(db: Reader, roundId: string): Promise<Map<string, string[]>> {
+export async function mapItemIdsByAppraisalSegment(db: Reader, roundId: string): Promise<Map<string, string[]>> {
   const rows = await db
     .selectFrom('appraisalItem')
     .innerJoin('appraisalShare', 'appraisalShare.id', 'appraisalItem.shareId')

@@ -12,10 +12,10 @@ import {
   screeningCommitteeKind,
 } from '#modules/performance/calibration/screening/index.ts'
 import {announceRound, createAppraisalRounds, proposeRound} from '#modules/performance/round/round.actions.ts'
-import {appraisalRounds, roundsOfUnit} from '#modules/performance/round/round.store.ts'
+import {appraisalRounds, listAppraisalRoundsOfUnit} from '#modules/performance/round/round.store.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed, depsOnDate, hasDateArrived, runAsAccount} from '../acting.ts'
+import {depsOnDate, hasDateArrived, loadDemoCallerByUsername, runAsAccount} from '../acting.ts'
 import {
   seedAgreedIndicators,
   seedAppraisalReviews,
@@ -36,7 +36,9 @@ export async function demo(deps: Deps): Promise<void> {
     await runAsAccount(depsOnDate(deps, addDays(fiscalYearStart(fiscalYear), -20)), 'hr-head', (tx) =>
       createAppraisalRounds(tx, {unitId, fiscalYear}),
     )
-  const rounds = (await roundsOfUnit(deps.db, unitId)).filter(({startsOn}) => startsOn <= deps.clock.today())
+  const rounds = (await listAppraisalRoundsOfUnit(deps.db, unitId)).filter(
+    ({startsOn}) => startsOn <= deps.clock.today(),
+  )
   for (const round of rounds) await seedAnnouncement(deps, round)
   const today = deps.clock.today()
   for (const round of rounds.toReversed())
@@ -64,7 +66,7 @@ async function seedAnnouncement(deps: Deps, {id, startsOn, fiscalYear, number}: 
 
 async function createRoundForms(deps: Deps, {id, startsOn}: AppraisalRoundTable): Promise<void> {
   const then = depsOnDate(deps, addDays(startsOn, 4))
-  const caller = await callerNamed(then, 'hr-head')
+  const caller = await loadDemoCallerByUsername(then, 'hr-head')
   const {signal} = new AbortController()
   await createRoundAppraisals(then, {
     id: '',

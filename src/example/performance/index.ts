@@ -1,10 +1,10 @@
 // The example province's performance agreements and rounds of appraisal.
 
 import type {Deps} from '#core'
-import {agreementsDemo} from './agreement.ts'
+import {seedPerformanceAgreements} from './agreement.ts'
 import {demo as appraisalsDemo} from './calibration.ts'
 
 export async function demo(deps: Deps): Promise<void> {
-  await agreementsDemo(deps)
+  await seedPerformanceAgreements(deps)
   await appraisalsDemo(deps)
 }

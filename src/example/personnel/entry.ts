@@ -2,12 +2,12 @@
 import {type Caller, type Deps, transact} from '#core'
 import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
 import {type EntryKind, findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
-import {officialsToEdit} from '#modules/personnel/official/official-records.store.ts'
+import {selectCorrectableOfficials} from '#modules/personnel/official/official-records.store.ts'
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
 import {sortByThaiName} from '../workbook.ts'
 import {filesText as text} from './texts/index.ts'
 
-type Person = Awaited<ReturnType<typeof officialsToEdit>>[number]
+type Person = Awaited<ReturnType<typeof selectCorrectableOfficials>>[number]
 
 const kind = (name: string) => findEntryKind(name) as EntryKind
 const decorations = ['เบญจมาภรณ์มงกุฎไทย (บ.ม.)', 'จัตุรถาภรณ์มงกุฎไทย (จ.ม.)', 'ตริตาภรณ์มงกุฎไทย (ต.ม.)']
@@ -81,9 +81,9 @@ function buildEntries(person: Person, at: number, today: Day): NewEntry[] {
 }
 
 /** Writes all entries at once, as the first workbook from HR would. */
-export async function entriesDemo(deps: Deps, caller: Caller): Promise<void> {
+export async function seedPersonnelFileEntries(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
-  const people = sortByThaiName(await officialsToEdit(deps.db, caller.ability)).filter(
+  const people = sortByThaiName(await selectCorrectableOfficials(deps.db, caller.ability)).filter(
     ({id}) => id !== caller.actor.officialId,
   )
   const entries = people.flatMap((person, at) => buildEntries(person, at, today))

@@ -6,18 +6,18 @@ import {findOfficialByNationalId} from '#modules/personnel'
 import {voidPersonnelFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
 import {toOfficialFormValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial, createOfficial} from '#modules/personnel/official/official.actions.ts'
-import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {saveRosterList} from '#modules/personnel/roster/roster.actions.ts'
 import {allUnits, unitRows} from '#modules/personnel/unit/unit.store.ts'
 import {isGroup} from '#modules/personnel/unit/unit.ts'
 import {addDays, addMonths, type Day} from '#thai'
-import {callerNamed} from '../acting.ts'
-import {entriesDemo} from './entry.ts'
-import {leaveDemo} from './leave.ts'
-import {liaisonDemo} from './liaison.ts'
-import {ordersDemo} from './orders.ts'
-import {ownerDemo} from './owner.ts'
-import {positionsDemo} from './position.ts'
+import {loadDemoCallerByUsername} from '../acting.ts'
+import {seedPersonnelFileEntries} from './entry.ts'
+import {seedLeaveRecords} from './leave.ts'
+import {seedCivilServiceLiaisonRecords} from './liaison.ts'
+import {seedPersonnelOrders} from './orders.ts'
+import {seedFileCorrectionRequest} from './owner.ts'
+import {seedDemoPositions} from './position.ts'
 import {seedProbationEvaluationDates} from './probation.ts'
 import {filesText as text} from './texts/index.ts'
 
@@ -66,12 +66,12 @@ const listFileEdits = (today: Day): FileEdit[] => [
 ]
 
 export async function demo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'hr-officer')
-  await positionsDemo(deps, caller)
-  await entriesDemo(deps, caller)
+  const caller = await loadDemoCallerByUsername(deps, 'hr-officer')
+  await seedDemoPositions(deps, caller)
+  await seedPersonnelFileEntries(deps, caller)
   for (const {nationalId, reason, fields} of listFileEdits(deps.clock.today())) {
     const found = await findOfficialByNationalId(deps.db, deps.keys, nationalId)
-    const row = found ? await visibleOfficial(deps.db, caller.ability, found.id) : undefined
+    const row = found ? await findVisibleOfficial(deps.db, caller.ability, found.id) : undefined
     if (!row) throw new Error('the example workbook is not the one these entries are for')
     // With an early demo date, the date of first appointment is moved back too, because probation cannot begin before
     // it.
@@ -88,11 +88,11 @@ export async function demo(deps: Deps): Promise<void> {
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
     await seedProbationEvaluationDates(deps, caller, row.id)
   }
-  await ordersDemo(deps)
+  await seedPersonnelOrders(deps)
   await rosterDemo(deps, caller)
-  await ownerDemo(deps)
-  await leaveDemo(deps)
-  await liaisonDemo(deps, caller)
+  await seedFileCorrectionRequest(deps)
+  await seedLeaveRecords(deps)
+  await seedCivilServiceLiaisonRecords(deps, caller)
   await duplicatesDemo(deps)
 }
 
@@ -109,9 +109,9 @@ async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
 
 /** Seeds a returning official's duplicate file, which awaits merging, and a test file that was voided. */
 async function duplicatesDemo(deps: Deps): Promise<void> {
-  const caller = await callerNamed(deps, 'hr-head')
+  const caller = await loadDemoCallerByUsername(deps, 'hr-head')
   const found = await findOfficialByNationalId(deps.db, deps.keys, '9490613660561')
-  const row = await visibleOfficial(deps.db, caller.ability, found?.id ?? '')
+  const row = await findVisibleOfficial(deps.db, caller.ability, found?.id ?? '')
   if (!row) throw new Error('the example workbook is not the one these files are for')
   const {title, firstName, surname, birthDate, unitId} = toOfficialFormValues(row, 'th')
   const earlier = {

@@ -7,7 +7,7 @@ import {findFiscalHalfYear, fiscalPeriod, type LeaveKind} from '#modules/personn
 import {saveLeaveTotal} from '#modules/personnel/leave/totals.actions.ts'
 import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Day, fiscalYearOf} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import {demoPeople} from '../people.ts'
 import {sortByThaiName} from '../workbook.ts'
 import {filesText as text} from './texts/index.ts'
@@ -35,7 +35,7 @@ async function seedLeaveTotals(deps: Deps): Promise<void> {
     .orderBy('birthDate')
     .execute()
   const people = sortByThaiName(officials)
-  const act = runnerOnDate(deps, today)
+  const act = createBackdatedRunner(deps, today)
   const put = (account: string, keeps: (id: string, self: string) => boolean) =>
     act(account, async (tx, _, self) => {
       for (const [at, {id}] of people.entries())
@@ -59,7 +59,7 @@ const request = (kind: LeaveKind, from: Day, to: Day, reason: string | null = nu
   },
 })
 
-export async function leaveDemo(deps: Deps): Promise<void> {
+export async function seedLeaveRecords(deps: Deps): Promise<void> {
   await seedLeaveTotals(deps)
   const today = deps.clock.today()
   const calendar = await holidayCalendar(deps.db)
@@ -67,11 +67,11 @@ export async function leaveDemo(deps: Deps): Promise<void> {
   // working days can be counted only in years with a table of holidays
   if (!day(-12) || !day(8)) return
   const ask = (account: string, on: Day, input: LeaveInput) =>
-    runnerOnDate(deps, on)(account, (tx, then, self) => requestLeave(tx, {...then, lang: 'th'}, self, input))
+    createBackdatedRunner(deps, on)(account, (tx, then, self) => requestLeave(tx, {...then, lang: 'th'}, self, input))
   const sick = await ask('official', day(-11), request('sick', day(-12), day(-12), text.leave.sick))
   const decidedByName = demoPeople.find(({account}) => account === 'deputy-governor')?.called ?? ''
   const signed = {decidedOn: day(-11), decidedByName, signedAs: 'governor' as const}
-  await runnerOnDate(deps, day(-10))('hr-officer', (tx, then) =>
+  await createBackdatedRunner(deps, day(-10))('hr-officer', (tx, then) =>
     decideLeave(tx, then, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
   )
   await ask('official', today, request('vacation', day(8), day(8)))
@@ -79,5 +79,7 @@ export async function leaveDemo(deps: Deps): Promise<void> {
   const {nationalId = ''} = demoPeople.find(({account}) => account === 'front-office') ?? {}
   const away = await findOfficialByNationalId(deps.db, deps.keys, nationalId)
   const paper = {...request('personal', day(-1), day(1), text.leave.landOffice), ...signed, decidedOn: day(-3)}
-  await runnerOnDate(deps, today)('hr-officer', (tx) => recordLeave(tx, {...deps, lang: 'th'}, away?.id ?? '', paper))
+  await createBackdatedRunner(deps, today)('hr-officer', (tx) =>
+    recordLeave(tx, {...deps, lang: 'th'}, away?.id ?? '', paper),
+  )
 }

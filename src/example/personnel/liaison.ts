@@ -3,10 +3,10 @@
 
 import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'
-import {leftService, readableNationalId} from '#modules/personnel'
-import {comparisonIntake} from '#modules/personnel/liaison/comparison.actions.ts'
-import {editableOfficials, selectDifferences} from '#modules/personnel/liaison/comparison.store.ts'
-import {decideDifferences, markOrdersEntered} from '#modules/personnel/liaison/difference.actions.ts'
+import {leftService, tryDecryptNationalId} from '#modules/personnel'
+import {createComparisonUploadHandler} from '#modules/personnel/liaison/comparison.actions.ts'
+import {listOfficialsToCompare, selectDifferences} from '#modules/personnel/liaison/comparison.store.ts'
+import {decideDifferences, markOrdersEnteredExternally} from '#modules/personnel/liaison/difference.actions.ts'
 import {listOrdersForExternalEntry} from '#modules/personnel/liaison/keying.store.ts'
 import {answerCommissionLetter, saveCommissionLetter} from '#modules/personnel/liaison/letter.actions.ts'
 import {parseTableFile} from '#services/imports'
@@ -16,14 +16,14 @@ import {filesText as text} from './texts/index.ts'
 
 /** The people of one unit as DPIS has them: one is missing, two have an older salary, one another surname. */
 async function buildDpisExport({db, keys}: Deps, {ability, actor}: Caller): Promise<Uint8Array> {
-  const all = sortByThaiName(await editableOfficials(db, ability)).filter(
+  const all = sortByThaiName(await listOfficialsToCompare(db, ability)).filter(
     (row) => row.status !== leftService && row.id !== actor.officialId,
   )
   const [largest = []] = [...Map.groupBy(all, ({unitId}) => unitId).values()].sort((a, b) => b.length - a.length)
   const rows = largest.slice(1).map((row, at) => {
     const salary = row.salary === null ? '' : row.salary / 100 - (at < 2 ? 780 : 0)
     return [
-      readableNationalId(keys, row),
+      tryDecryptNationalId(keys, row),
       row.title,
       row.firstName,
       at === 2 ? text.liaison.otherSurname : row.surname,
@@ -33,9 +33,9 @@ async function buildDpisExport({db, keys}: Deps, {ability, actor}: Caller): Prom
   return Buffer.from(['per_cardno,prename_th,per_name,per_surname,per_salary', ...rows].join('\n'))
 }
 
-export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
+export async function seedCivilServiceLiaisonRecords(deps: Deps, caller: Caller): Promise<void> {
   const ago = (days: number) => addDays(deps.clock.today(), -days)
-  const intake = await comparisonIntake(deps, caller, {system: 'DPIS', covers: 'named'})
+  const intake = await createComparisonUploadHandler(deps, caller, {system: 'DPIS', covers: 'named'})
   if (!('form' in intake)) return
   const table = await parseTableFile(deps, await buildDpisExport(deps, caller), intake.form, {})
   await transact(deps, caller, async (tx) => {
@@ -44,7 +44,7 @@ export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
     const first = await selectDifferences(tx.db, tx.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
     if (first) await decideDifferences(tx, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
     const older = (await listOrdersForExternalEntry(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
-    if (older.length > 0) await markOrdersEntered(tx, {ids: older})
+    if (older.length > 0) await markOrdersEnteredExternally(tx, {ids: older})
     const letter = (number: string, title: string, days: number) =>
       saveCommissionLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})
     const answered = await letter(text.liaison.survey.number, text.liaison.survey.title, 200)

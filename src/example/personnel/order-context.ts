@@ -11,7 +11,7 @@ import type {NewOrderLine} from '#modules/personnel/order/line/line.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
 import {addDays, addMonths, type Day} from '#thai'
-import {callerNamed} from '../acting.ts'
+import {loadDemoCallerByUsername} from '../acting.ts'
 import {sortByThaiName} from '../workbook.ts'
 import {ordersText as text} from './texts/index.ts'
 
@@ -25,7 +25,7 @@ export type OrderSeedContext = {
 }
 
 export async function createOrderSeedContext(deps: Deps): Promise<OrderSeedContext> {
-  const caller = await callerNamed(deps, 'hr-head')
+  const caller = await loadDemoCallerByUsername(deps, 'hr-head')
   const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])
@@ -63,9 +63,9 @@ export async function createOrderSeedContext(deps: Deps): Promise<OrderSeedConte
 
 const subjects: Partial<Record<OrderKind, string>> = text.subjectByKind
 
-export const powerToInstate = text.powers.instate
-export const powerToAct = text.powers.act
-export const powerToMove = text.powers.move
+export const firstAppointmentLegalBasis = text.powers.instate
+export const actingAppointmentLegalBasis = text.powers.act
+export const reassignmentLegalBasis = text.powers.move
 
 export const buildDemoOrderHeader = (
   kind: NewOrder['kind'],

@@ -27,7 +27,7 @@ export function listPastRoundDates(today: Day): Day[] {
  * Returns the effective date of the latest finished salary round. That round is left out of this history, because the
  * salary module's demo calculates it.
  */
-export const finishedRoundOn = (today: Day): Day => listPastRoundDates(addDays(today, -40)).at(-1) ?? today
+export const lastFinishedSalaryRoundDate = (today: Day): Day => listPastRoundDates(addDays(today, -40)).at(-1) ?? today
 
 /** The salary before this many rounds, in satang: each round raised it by about three per cent. Rounded to ten baht. */
 const payBefore = (salary: number, passed: number): number => Math.round(salary / 1.03 ** passed / 1000) * 1000
@@ -36,11 +36,11 @@ const payBefore = (salary: number, passed: number): number => Math.round(salary 
  * Seeds one salary order for each past round, covering everyone then in service. The last round arrives at the salary
  * in the workbook.
  */
-export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
+export async function seedSalaryAndPositionHistory(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
   const officials = (await deps.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
   const paid = officials.filter(({id, salary}) => salary !== null && id !== caller.actor.officialId)
-  const days = listPastRoundDates(today).filter((day) => day < finishedRoundOn(today))
+  const days = listPastRoundDates(today).filter((day) => day < lastFinishedSalaryRoundDate(today))
   const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])

@@ -12,13 +12,13 @@ import {issueOrder, proposeOrder} from '#modules/personnel/order/proposal.action
 import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import {governorName} from '../people.ts'
 import {
   buildDemoOrderHeader,
   buildMinistryOrder,
+  firstAppointmentLegalBasis,
   type OrderSeedContext,
-  powerToInstate,
   seedRecordedOrder,
   seedRecordedOrderWith,
 } from './order-context.ts'
@@ -70,20 +70,23 @@ async function seedNewcomers(context: OrderSeedContext): Promise<void> {
   const begins = addDays(today, -20)
   const comes = {...text.newcomers.instated, nationalId: '9490999000012'}
   const officialId = await createNewcomer(context, post, {...comes, enteredOn: begins})
-  const order = await runnerOnDate(deps, addDays(begins, -9))('hr-head', async (tx) => {
-    const input = buildDemoOrderHeader('instate', begins, {subject: text.subjects.instate, cites: powerToInstate})
+  const order = await createBackdatedRunner(deps, addDays(begins, -9))('hr-head', async (tx) => {
+    const input = buildDemoOrderHeader('instate', begins, {
+      subject: text.subjects.instate,
+      cites: firstAppointmentLegalBasis,
+    })
     const id = await draftOrder(tx, province.id, province.name, input)
     await addOrderLine(tx, id, {...blankOrderLine(officialId), ...targetPostFields(post), toSalary: 1_820_000})
     return id
   })
-  const approvalRequestId = await runnerOnDate(deps, addDays(begins, -8))('hr-head', (tx, then) =>
+  const approvalRequestId = await createBackdatedRunner(deps, addDays(begins, -8))('hr-head', (tx, then) =>
     proposeOrder(tx, then, order, {route: 'governor', note: null}),
   )
   const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
-  await runnerOnDate(deps, addDays(begins, -6))('governor', (tx, then) =>
+  await createBackdatedRunner(deps, addDays(begins, -6))('governor', (tx, then) =>
     signApprovalRequest(tx, then, approvalRequestId, approval),
   )
-  await runnerOnDate(deps, addDays(begins, -5))('hr-head', (tx, then) =>
+  await createBackdatedRunner(deps, addDays(begins, -5))('hr-head', (tx, then) =>
     issueOrder(tx, then, order, {
       version: 3,
       manner: 'next',
@@ -94,7 +97,7 @@ async function seedNewcomers(context: OrderSeedContext): Promise<void> {
       signedByPost: `ผู้ว่าราชการ${province.name}`,
     }),
   )
-  await runnerOnDate(deps, begins)('hr-head', (tx) => applyOrder(tx, order))
+  await createBackdatedRunner(deps, begins)('hr-head', (tx) => applyOrder(tx, order))
   const entered = addMonths(today, -7)
   for (const [kind, who] of [
     ['probation-passed', {...text.newcomers.passed, nationalId: '9490999000021', number: '9101'}],

@@ -14,21 +14,21 @@ import {loadActorByUsername} from '#services/accounts'
 import {confirmMandate} from '#services/mandates'
 import {addDays, addMonths, buddhistOffset, type Day, yearOf} from '#thai'
 import {
+  actingAppointmentLegalBasis,
   buildDemoOrderHeader,
   buildMinistryOrder,
   createOrderSeedContext,
   type OrderSeedContext,
-  powerToAct,
-  powerToMove,
+  reassignmentLegalBasis,
   seedRecordedOrder,
 } from './order-context.ts'
-import {historyDemo, listPastRoundDates} from './order-history.ts'
+import {listPastRoundDates, seedSalaryAndPositionHistory} from './order-history.ts'
 import {seedOtherOrderKinds} from './order-kinds.ts'
 import {ordersText as text} from './texts/index.ts'
 
-export async function ordersDemo(deps: Deps): Promise<void> {
+export async function seedPersonnelOrders(deps: Deps): Promise<void> {
   const context = await createOrderSeedContext(deps)
-  await historyDemo(deps, context.caller)
+  await seedSalaryAndPositionHistory(deps, context.caller)
   await seedAppliedOrders(context)
   await seedFutureOrders(context)
   await seedPendingOrders(context)
@@ -136,14 +136,14 @@ async function seedPendingOrders(context: OrderSeedContext): Promise<void> {
       tx,
       province.id,
       province.name,
-      buildDemoOrderHeader('relocate', addDays(today, 30), {cites: powerToMove}),
+      buildDemoOrderHeader('relocate', addDays(today, 30), {cites: reassignmentLegalBasis}),
     )
     for (const line of [move(), move(), move()]) await addOrderLine(tx, drafted, line)
   })
   await transact(deps, caller, async (tx) => {
     const input = buildDemoOrderHeader('relocate', addDays(today, 20), {
       subject: text.subjects.relocateAndAppoint,
-      cites: powerToMove,
+      cites: reassignmentLegalBasis,
     })
     const proposed = await draftOrder(tx, province.id, province.name, input)
     for (const line of [move(), move()]) await addOrderLine(tx, proposed, line)
@@ -151,7 +151,10 @@ async function seedPendingOrders(context: OrderSeedContext): Promise<void> {
   })
   // promoting without a delegation from the department breaks a rule, so the page has something to warn of
   await transact(deps, caller, async (tx) => {
-    const input = buildDemoOrderHeader('promote', addDays(today, 40), {cites: powerToMove, delegationCited: false})
+    const input = buildDemoOrderHeader('promote', addDays(today, 40), {
+      cites: reassignmentLegalBasis,
+      delegationCited: false,
+    })
     await addOrderLine(tx, await draftOrder(tx, province.id, province.name, input), promotionLine(next(isPromotable)))
   })
   const acts = await deps.db
@@ -164,7 +167,7 @@ async function seedPendingOrders(context: OrderSeedContext): Promise<void> {
   await transact(deps, caller, async (tx) => {
     const heading = buildDemoOrderHeader('act-in', addDays(today, 5), {
       subject: text.subjects.actInTreasurer,
-      cites: powerToAct,
+      cites: actingAppointmentLegalBasis,
     })
     const drafted = await draftOrder(tx, province.id, province.name, heading)
     const input = await validateActingLineInput(tx, deps, {

@@ -2,17 +2,17 @@
 
 import {type Deps, transact, translator} from '#core'
 import {answerCertificateRequest, requestCertificate} from '#modules/personnel/certificate/certificate.actions.ts'
-import {certificateSigners} from '#modules/personnel/certificate/certificate.paper.ts'
+import {listCertificateSigners} from '#modules/personnel/certificate/certificate.paper.ts'
 import {buildEntryFormValues} from '#modules/personnel/entry/entry.page.ts'
 import {listOfficialEntries} from '#modules/personnel/entry/entry.store.ts'
 import {findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
-import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {certifyFile, requestFileCorrection} from '#modules/personnel/owner/owner.actions.ts'
-import {callerNamed} from '../acting.ts'
+import {loadDemoCallerByUsername} from '../acting.ts'
 import {filesText as text} from './texts/index.ts'
 
-export async function ownerDemo(deps: Deps): Promise<void> {
-  const owner = await callerNamed(deps, 'official')
+export async function seedFileCorrectionRequest(deps: Deps): Promise<void> {
+  const owner = await loadDemoCallerByUsername(deps, 'official')
   const id = owner.actor.officialId ?? ''
   const kind = findEntryKind('education')
   const [degree] = await listOfficialEntries(deps.db, id, ['education'])
@@ -38,13 +38,13 @@ export async function ownerDemo(deps: Deps): Promise<void> {
  * Seeds one issued certificate and one pending request. This runs after the salary rounds, because a certificate states
  * the current salary.
  */
-export async function certificatesDemo(deps: Deps): Promise<void> {
-  const owner = await callerNamed(deps, 'official')
-  const hr = await callerNamed(deps, 'hr-officer')
+export async function seedCertificateRequests(deps: Deps): Promise<void> {
+  const owner = await loadDemoCallerByUsername(deps, 'official')
+  const hr = await loadDemoCallerByUsername(deps, 'hr-officer')
   const id = owner.actor.officialId ?? ''
-  const row = await visibleOfficial(deps.db, hr.ability, id)
+  const row = await findVisibleOfficial(deps.db, hr.ability, id)
   if (!row) throw new Error('the example official has no file')
-  const [signer] = await certificateSigners(deps, deps.db, row)
+  const [signer] = await listCertificateSigners(deps, deps.db, row)
   const issued = await transact(deps, owner, (tx) =>
     requestCertificate(tx, id, {purpose: text.certificates.mortgage, withSalary: true}),
   )

@@ -3,10 +3,10 @@ import {type Caller, type Deps, transact} from '#core'
 import {toOfficialFormValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import type {PersonnelType} from '#modules/personnel/official/official.ts'
-import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {freezePosition} from '#modules/personnel/position/position.actions.ts'
 import {addImportedPositions} from '#modules/personnel/position/position-import.actions.ts'
-import type {NewPost} from '#modules/personnel/position/position-import.ts'
+import type {NewImportedPosition} from '#modules/personnel/position/position-import.ts'
 import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
 import {addMonths, formatDay} from '#thai'
 import {sortByThaiName} from '../workbook.ts'
@@ -40,12 +40,12 @@ const holders = ({db}: Deps) =>
 
 type Holder = Awaited<ReturnType<typeof holders>>[number]
 
-function buildPosition(holder: Holder, at: number): {post: NewPost} {
+function buildPosition(holder: Holder, at: number): {post: NewImportedPosition} {
   const {personnelType, positionType, positionLevel, ministry, unitId, parentId} = holder
   const isCivil = personnelType === 'ข้าราชการ'
   // some people work in a group while their post belongs to the office above it
   const lent = at % 60 === 7 && holder.unitKind === 'group' && parentId !== null
-  const post: NewPost = {
+  const post: NewImportedPosition = {
     kind: personnelType as PersonnelType,
     number: holder.positionNumber ?? '',
     title: holder.positionTitle ?? 'ไม่ระบุ',
@@ -68,7 +68,7 @@ function buildPosition(holder: Holder, at: number): {post: NewPost} {
 const positionsPerVacancy = 20
 const reassignmentCount = 3
 
-export async function positionsDemo(deps: Deps, caller: Caller): Promise<void> {
+export async function seedDemoPositions(deps: Deps, caller: Caller): Promise<void> {
   const people = sortByThaiName(await holders(deps))
   const known = new Map(
     people.map((holder, at) => [`${holder.personnelType} ${holder.positionNumber}`, buildPosition(holder, at)]),
@@ -94,7 +94,7 @@ const isMovable = ({personnelType, status, positionLevel}: Holder) =>
 /** Moves some people to another post in their unit, which leaves their old one vacant from that day. */
 async function moveSome(deps: Deps, caller: Caller, people: readonly Holder[], numbers: readonly string[]) {
   for (const [at, number] of numbers.entries()) {
-    const row = await visibleOfficial(deps.db, caller.ability, people[at]?.id ?? '')
+    const row = await findVisibleOfficial(deps.db, caller.ability, people[at]?.id ?? '')
     if (!row) throw new Error('the example workbook has nobody who could move')
     const since = formatDay(addMonths(deps.clock.today(), -3 - 2 * at), 'th', 'numeric')
     const own = {positionNumber: number, postingManner: 'change', postingSince: since, nationalId: ''}

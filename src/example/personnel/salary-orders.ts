@@ -3,14 +3,14 @@
 
 import type {Deps} from '#core'
 import {findFiscalHalfYear} from '#modules/personnel/leave/leave.ts'
-import {declareLeaveComplete} from '#modules/personnel/leave/totals.actions.ts'
+import {declareLeaveRecordsComplete} from '#modules/personnel/leave/totals.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {orders} from '#modules/personnel/order/order.store.ts'
 import {issueOrder, proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
 import {loadUnitDirectoryOnDate} from '#modules/personnel/unit/unit-directory.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addMonths, type Day} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import {governorName} from '../people.ts'
 
 /** Declares every agency's leave records complete for the half-year before `day`. */
@@ -18,15 +18,15 @@ export async function declareAllLeaveComplete(deps: Deps, day: Day): Promise<voi
   const {from} = findFiscalHalfYear(addMonths(day, -1))
   // Two accounts make the declaration, because a declaration does not cover its author's own leave.
   for (const account of ['hr-head', 'hr-officer'])
-    await runnerOnDate(deps, day)(account, async (tx) => {
+    await createBackdatedRunner(deps, day)(account, async (tx) => {
       for (const unitId of new Set([...(await loadUnitDirectoryOnDate(tx.db)).values()].map(({officeId}) => officeId)))
-        await declareLeaveComplete(tx, from, {unitId, withdraw: false})
+        await declareLeaveRecordsComplete(tx, from, {unitId, withdraw: false})
     })
 }
 
 export async function approveAndIssueOrders(deps: Deps, day: Day, ids: string[]): Promise<void> {
   const [id = ''] = ids
-  const as = runnerOnDate(deps, day)
+  const as = createBackdatedRunner(deps, day)
   const decisionId = await as('hr-head', (tx, then) =>
     proposeOrder(tx, then, id, {route: 'governor', note: null, together: true}),
   )

@@ -1,7 +1,7 @@
 // The example unit between two external assessments: the last one, a self-assessment for each year since, and the
 // preparation of the next.
 import type {Deps, Reader, Tx} from '#core'
-import {auditUnits} from '#modules/audit'
+import {listOpenAuditUnits} from '#modules/audit'
 import {beginSelfAssessment, concludeAssessment} from '#modules/quality/assessment/assessment.actions.ts'
 import {assessmentById} from '#modules/quality/assessment/assessment.store.ts'
 import {proposeAssessment} from '#modules/quality/assessment/assessment-report.actions.ts'
@@ -9,7 +9,7 @@ import {savePracticeScore} from '#modules/quality/assessment/practice-score.acti
 import {scoresOfAssessments} from '#modules/quality/assessment/practice-score.store.ts'
 import {listEditionPractices} from '#modules/quality/assessment/practice-score.ts'
 import {addReceivedReport} from '#modules/quality/assessment/received-report.actions.ts'
-import {listColleagues} from '#modules/quality/colleagues.ts'
+import {listAuditUnitStaff} from '#modules/quality/colleagues.ts'
 import {
   followUpImprovement,
   markImprovementAsDuplicate,
@@ -22,8 +22,8 @@ import type {ImprovementActionTable} from '#modules/quality/improvement/tables.t
 import {requireStandardsEdition} from '#modules/quality/standard/standard.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {runnerOnDate} from '../acting.ts'
-import {numberMemoranda} from '../audit/memorandum-numbers.ts'
+import {createBackdatedRunner} from '../acting.ts'
+import {assignDemoMemorandumNumbers} from '../audit/memorandum-numbers.ts'
 import {seedNextExternalAssessment} from './next-cycle.ts'
 import {qualityText as text} from './texts/index.ts'
 
@@ -55,7 +55,7 @@ function exampleScore(code: string, at: number, ago: number): string {
 
 const reasonOf = (score: string): string => (Number(score) >= 5 ? text.scoreReasons.full : text.scoreReasons.partial)
 
-const findAuditUnitId = async ({db}: {db: Reader}): Promise<string> => (await auditUnits(db))[0]?.unitId ?? ''
+const findAuditUnitId = async ({db}: {db: Reader}): Promise<string> => (await listOpenAuditUnits(db))[0]?.unitId ?? ''
 
 export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
@@ -75,14 +75,14 @@ export async function demo(deps: Deps): Promise<void> {
       })
   }
   await seedNextExternalAssessment(deps, addYears(lastFromOutside, 5))
-  await numberMemoranda(deps)
+  await assignDemoMemorandumNumbers(deps)
 }
 
 type SelfAssessmentDates = {year: number; ago: number; on: Day; completedOn: Day}
 
 /** Records the Comptroller General's report, which the governor of that time saw on paper. */
 async function recordReport(deps: Deps, on: Day, completedOn: Day): Promise<void> {
-  const id = await runnerOnDate(deps, on)('chief-auditor', async (tx, then) =>
+  const id = await createBackdatedRunner(deps, on)('chief-auditor', async (tx, then) =>
     addReceivedReport(tx, then, await findAuditUnitId(tx), {
       kind: 'comptroller-general',
       form: 'full',
@@ -113,10 +113,10 @@ async function recordReport(deps: Deps, on: Day, completedOn: Day): Promise<void
 
 /** Makes one year's self-assessment, from its scores to the governor, and carries out the improvement plan. */
 async function seedSelfAssessment(deps: Deps, {year, ago, on, completedOn}: SelfAssessmentDates): Promise<void> {
-  const id = await runnerOnDate(deps, on)('chief-auditor', async (tx) =>
+  const id = await createBackdatedRunner(deps, on)('chief-auditor', async (tx) =>
     beginSelfAssessment(tx, await findAuditUnitId(tx), year - ago),
   )
-  const approvalRequestId = await runnerOnDate(deps, on)('chief-auditor', async (tx, then) => {
+  const approvalRequestId = await createBackdatedRunner(deps, on)('chief-auditor', async (tx, then) => {
     await scoreAllPractices(tx, id, ago)
     const version = (await assessmentById(tx.db, id))?.version ?? 1
     await concludeAssessment(tx, then, id, {
@@ -132,7 +132,7 @@ async function seedSelfAssessment(deps: Deps, {year, ago, on, completedOn}: Self
     await linkRepeated(tx, id)
     return proposeAssessment(tx, then, id, {route: 'governor', note: null})
   })
-  await runnerOnDate(deps, on)('governor', (tx, then) =>
+  await createBackdatedRunner(deps, on)('governor', (tx, then) =>
     signApprovalRequest(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
   )
   await seedImprovementPlan(deps, id, {on, ago})
@@ -183,8 +183,8 @@ async function seedImprovementPlan(deps: Deps, id: string, {on, ago}: {on: Day; 
 }
 
 const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable, {on, at}: {on: Day; at: number}) =>
-  runnerOnDate(deps, on)('chief-auditor', async (tx) => {
-    const people = await listColleagues(tx.db, unitId)
+  createBackdatedRunner(deps, on)('chief-auditor', async (tx) => {
+    const people = await listAuditUnitStaff(tx.db, unitId)
     const owner = people[at % people.length]
     // These due dates make the first improvement overdue today.
     if (owner)
@@ -198,7 +198,7 @@ const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable,
   })
 
 async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
-  const as = runnerOnDate(deps, on)
+  const as = createBackdatedRunner(deps, on)
   const done = {outcome: 'done', onDay: on, words: text.improvement.done(remedy), version} as const
   const chiefs = await as('chief-auditor', async (tx, _deps, self) => {
     await followUpImprovement(tx, id, done, [])

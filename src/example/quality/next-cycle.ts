@@ -1,17 +1,17 @@
 // The example's next external assessment: agreed upon and half prepared, with an assessor and a sample of engagements.
 
 import type {Deps} from '#core'
-import {auditUnits} from '#modules/audit'
+import {listOpenAuditUnits} from '#modules/audit'
 import {prepareExternalAssessment} from '#modules/quality/assessment/assessment.actions.ts'
 import type {AssessorInput} from '#modules/quality/assessor/assessor.actions.ts'
 import {registerAssessor} from '#modules/quality/assessor/assessor.actions.ts'
 import {selectAssessor} from '#modules/quality/assessor/selection.actions.ts'
-import {listColleagues} from '#modules/quality/colleagues.ts'
+import {listAuditUnitStaff} from '#modules/quality/colleagues.ts'
 import {stepsOfAssessment} from '#modules/quality/cycle/cycle.store.ts'
 import {changeCycleStep} from '#modules/quality/cycle/cycle-step.actions.ts'
 import {drawAssessmentSample} from '#modules/quality/sample/engagement-sample.actions.ts'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {runnerOnDate} from '../acting.ts'
+import {createBackdatedRunner} from '../acting.ts'
 import {exampleLang} from '../language.ts'
 import {qualityText as text} from './texts/index.ts'
 
@@ -22,8 +22,8 @@ import {qualityText as text} from './texts/index.ts'
 export async function seedNextExternalAssessment(deps: Deps, dueOn: Day): Promise<void> {
   const today = deps.clock.today()
   const requestedOn = addMonths(dueOn, -13)
-  const id = await runnerOnDate(deps, requestedOn)('chief-auditor', async (tx) => {
-    const unitId = (await auditUnits(tx.db))[0]?.unitId ?? ''
+  const id = await createBackdatedRunner(deps, requestedOn)('chief-auditor', async (tx) => {
+    const unitId = (await listOpenAuditUnits(tx.db))[0]?.unitId ?? ''
     return prepareExternalAssessment(
       tx,
       unitId,
@@ -36,8 +36,8 @@ export async function seedNextExternalAssessment(deps: Deps, dueOn: Day): Promis
   for (const [at, step] of steps.entries()) {
     const isDone = come.indexOf(step) >= 0 && step !== come.at(-1)
     const doneOn = isDone ? addDays(step.dueOn, -4) : null
-    await runnerOnDate(deps, doneOn ?? requestedOn)('chief-auditor', async (tx) => {
-      const people = await listColleagues(tx.db, step.unitId)
+    await createBackdatedRunner(deps, doneOn ?? requestedOn)('chief-auditor', async (tx) => {
+      const people = await listAuditUnitStaff(tx.db, step.unitId)
       const {name, documents, dueOn: by, version} = step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
       const ownerId = people[at % people.length]?.id ?? null
@@ -63,7 +63,7 @@ async function seedAssessorsAndSample(
   {on, dueOn}: {on: Day; dueOn: Day},
 ): Promise<void> {
   const known = {qualifications: ['internal-audit', 'assessment-training'], workedUntil: null, kin: null} as const
-  await runnerOnDate(deps, on)('chief-auditor', async (tx) => {
+  await createBackdatedRunner(deps, on)('chief-auditor', async (tx) => {
     const register = (more: Pick<AssessorInput, 'name' | 'office' | 'post' | 'experience' | 'assessedByUsOn'>) =>
       registerAssessor(tx, {
         ...known,

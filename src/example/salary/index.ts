@@ -5,33 +5,33 @@ import {saveLineAnswers} from '#modules/salary/line/line.actions.ts'
 import {linesOfRound, type NamedSalaryLine} from '#modules/salary/line/line.store.ts'
 import {parseLineReasons} from '#modules/salary/line/line.ts'
 import {publishRates, recordSalaryLettersSent, recordSentToPayer} from '#modules/salary/order/notification.actions.ts'
-import {settleRound} from '#modules/salary/order/settle.actions.ts'
+import {draftSalaryRoundOrders} from '#modules/salary/order/settle.actions.ts'
 import {proposeRatesForAllPools} from '#modules/salary/pool/pool.actions.ts'
 import {beginSalaryRound, recordScreening, setRoundConditions} from '#modules/salary/round/round.actions.ts'
 import {ordersOfRound, requireSalaryProvince, salaryRoundEntity} from '#modules/salary/round/round.store.ts'
 import {roundsThatCanBegin} from '#modules/salary/round/round.ts'
 import {salaryTables} from '#modules/salary/table/salary-table.store.ts'
-import {payGroups, shippedBases} from '#modules/salary/table/salary-table.ts'
+import {defaultSalaryBases, payGroups} from '#modules/salary/table/salary-table.ts'
 import {addDays, addMonths, type Day} from '#thai'
-import {runnerOnDate} from '../acting.ts'
-import {finishedRoundOn} from '../personnel/order-history.ts'
+import {createBackdatedRunner} from '../acting.ts'
+import {lastFinishedSalaryRoundDate} from '../personnel/order-history.ts'
 import {approveAndIssueOrders, declareAllLeaveComplete} from '../personnel/salary-orders.ts'
 import {roundsText as text} from './texts/index.ts'
 
 const seedSalaryTable = (deps: Deps) =>
-  runnerOnDate(deps, addMonths(deps.clock.today(), -9))('hr-head', async (tx) =>
+  createBackdatedRunner(deps, addMonths(deps.clock.today(), -9))('hr-head', async (tx) =>
     salaryTables.add(tx, 'edit', {
       unitId: (await requireSalaryProvince(tx.db, tx.ability)).id,
       validFrom: '2017-10-01',
       source: text.tableSource,
-      levels: JSON.stringify(shippedBases.levels),
+      levels: JSON.stringify(defaultSalaryBases.levels),
       groupMaxima: JSON.stringify(Object.fromEntries(payGroups.map((group, at) => [group, (30 + at * 10) * 100_000]))),
     }),
   )
 
 /** Begins the latest possible round for a staff category on `day`, with HR's declarations. Returns the round's ID. */
 const beginDemoRound = (deps: Deps, day: Day, staffKind: string): Promise<string> =>
-  runnerOnDate(deps, day)('hr-head', async (tx, then) => {
+  createBackdatedRunner(deps, day)('hr-head', async (tx, then) => {
     const key = roundsThatCanBegin(day).find((each) => each.staffKind === staffKind)
     if (!key) throw new Error(`no round of ${staffKind}`)
     const id = await beginSalaryRound(tx, then, (await requireSalaryProvince(tx.db, tx.ability)).id, key)
@@ -63,16 +63,16 @@ async function answerOpenQuestions(deps: Deps, day: Day, roundId: string, effect
   const input = {answers: {isHere: false}, remark: text.remarks.raisedByDepartment}
   const away = {answers: {monthsServed: 0, monthsSuspended: 0}, remark: text.remarks.onStudyLeave}
   const isStudent = (line: NamedSalaryLine) => parseLineReasons(line).includes('monthsServed') && !hasLater(line)
-  await runnerOnDate(deps, day)('hr-officer', async (tx, then) => {
+  await createBackdatedRunner(deps, day)('hr-officer', async (tx, then) => {
     for (const line of lines)
       await saveLineAnswers(tx, then, line, {...(isStudent(line) ? away : input), poolId: line.poolId})
   })
 }
 
 async function seedFinishedRound(deps: Deps): Promise<void> {
-  const effectiveOn = finishedRoundOn(deps.clock.today())
+  const effectiveOn = lastFinishedSalaryRoundDate(deps.clock.today())
   const day = (days: number) => addDays(effectiveOn, days)
-  const hr = (days: number) => runnerOnDate(deps, day(days)).bind(null, 'hr-head')
+  const hr = (days: number) => createBackdatedRunner(deps, day(days)).bind(null, 'hr-head')
   if (effectiveOn.endsWith('04-01')) await declareAllLeaveComplete(deps, day(20))
   const id = await beginDemoRound(deps, day(25), 'ข้าราชการ')
   await answerOpenQuestions(deps, day(26), id, effectiveOn)
@@ -80,7 +80,7 @@ async function seedFinishedRound(deps: Deps): Promise<void> {
   await hr(30)(async (tx, then) => {
     const screening = {screenedOn: day(30), screening: text.screening}
     await recordScreening(tx, then, id, screening, (await salaryRoundEntity.locked(tx, id, null)).version)
-    await settleRound(tx, then, id, text.legalBasis)
+    await draftSalaryRoundOrders(tx, then, id, text.legalBasis)
   })
   await approveAndIssueOrders(deps, day(33), pluckIds(await ordersOfRound(deps.db, id)))
   await hr(36)(async (tx, then) => {

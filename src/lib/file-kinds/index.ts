@@ -2,7 +2,7 @@
 import {extname} from 'node:path'
 import type {Message, Problem} from '#lib'
 import {cleanText} from '#thai'
-import {oldOfficeKind, oldOfficeKinds} from './old-office.ts'
+import {detectLegacyOfficeFormat, oldOfficeKinds} from './old-office.ts'
 
 type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
 
@@ -78,7 +78,7 @@ export async function detectFileKind(
   })
   if (bytes.length === 0) return refuse('empty')
   const found = await detectContentKind(bytes, extension)
-  const content = found === 'cfb' ? oldOfficeKind(bytes, extension) : found
+  const content = found === 'cfb' ? detectLegacyOfficeFormat(bytes, extension) : found
   const kind = wanted.find((each) => each === content)
   if (!kind && found === 'cfb') return refuse(wanted.includes('doc') ? 'lockedOffice' : 'oldOffice')
   if (!kind) return found ? refuse('otherKind', {found}) : refuse('unknownKind')

@@ -32,7 +32,7 @@ function hasSlideMacros(file: Buffer): boolean {
  * Detects whether a file is a .doc, .xls or .ppt. Returns null for any other file, and for one with macros or a
  * password, which are not accepted in newer formats either.
  */
-export function oldOfficeKind(bytes: Uint8Array, extension: string): keyof typeof streams | null {
+export function detectLegacyOfficeFormat(bytes: Uint8Array, extension: string): keyof typeof streams | null {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   const has = (stream: string) => file.includes(Buffer.from(`${stream}\0`, 'utf16le'))
   if (has('_VBA_PROJECT') || hasSlideMacros(file) || hasPassword(file)) return null

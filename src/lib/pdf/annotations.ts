@@ -50,7 +50,7 @@ export function syncAppearanceState(annotation: PDFDict, form: PdfEntry): void {
   else if (isInGroup(annotation)) annotation.set(pdfName('AS'), pdfName('Off'))
 }
 
-export function needsAppearance(annotation: PDFDict, form: PdfEntry): boolean {
+export function needsAppearanceStream(annotation: PDFDict, form: PdfEntry): boolean {
   const kind = getAnnotationSubtype(annotation)
   const look = getAppearanceStream(annotation)
   if (kind !== 'Widget') return !look && kind !== 'Link' && kind !== 'Popup'

@@ -1,7 +1,7 @@
 // Assembles each page of a combined PDF (a book) from layers: an imported page, Mukda's own content, the page number
 // and the stamp.
 import {type PDFDocument, PDFHexString, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
-import {a4PageSize, type BoundBook, headerFooterHeight, type StampPlaceholder} from './book.ts'
+import {a4PageSize, headerFooterHeight, type StampPlaceholder, type UnstampedPdf} from './book.ts'
 import type {PageDrawing} from './foreign-page.ts'
 import {writePdfBody} from './write-pdf.ts'
 
@@ -9,7 +9,7 @@ import {writePdfBody} from './write-pdf.ts'
  * One page of a combined PDF. If `repeats` is true, it has no PDFKit page of its own and reuses the previous page's
  * header and footer.
  */
-export type BookPage = {
+export type CombinedPdfPage = {
   label: string
   /** The x-coordinate of the page number, or null if no number is printed. */
   numberAt: number | null
@@ -28,7 +28,11 @@ const drawFormOperators = (key: string, scale: number, x: number, y: number) =>
  * which has one page for each entry of `leaves` whose `repeats` is false. It ends with one extra page for each
  * character in `signs`; the page numbers are composed from these characters.
  */
-export function assembleBookPages(pdf: PDFDocument, leaves: readonly BookPage[], signs: readonly string[]): BoundBook {
+export function assembleCombinedPdfPages(
+  pdf: PDFDocument,
+  leaves: readonly CombinedPdfPage[],
+  signs: readonly string[],
+): UnstampedPdf {
   const {context} = pdf
   const pages = [...pdf.getPages()]
   const glyphs = pages.splice(-signs.length).map((page) => {

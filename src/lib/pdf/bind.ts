@@ -1,14 +1,14 @@
 // Builds a combined PDF (a book). PDFKit lays out Mukda's text, bookmarks, headers and footers, and
 // `assembleCombinedPdfPages` then adds the imported pages and page numbers.
-import {assembleBookPages, type BookPage} from './assemble.ts'
+import {assembleCombinedPdfPages, type CombinedPdfPage} from './assemble.ts'
 import {
   a4PageSize,
-  type Book,
-  type BoundBook,
+  type CombinedPdfDefinition,
   headerFooterHeight,
   headerFooterMargin,
   headerFooterStyles,
-  type Section,
+  type PdfSection,
+  type UnstampedPdf,
 } from './book.ts'
 import {extractPageDrawings, openPdf, type PageDrawing} from './foreign-page.ts'
 import {loadPdf} from './load.ts'
@@ -30,14 +30,14 @@ type PageContent = {lines: PositionedLine[]} | {drawing: PageDrawing} | {picture
 
 const minNumberWidth = 26
 
-export async function buildBookPdf(
-  book: Book,
+export async function renderCombinedPdf(
+  book: CombinedPdfDefinition,
   files: Uint8Array[],
   progress: (done: number) => void,
-): Promise<BoundBook> {
+): Promise<UnstampedPdf> {
   const sheet = createPdfKitDocument({info: {Title: book.title, Creator: 'Mukda'}, displayTitle: true})
   const labelsOf = new Map<string, string[]>()
-  const contents = new Map<Section, PageContent[]>()
+  const contents = new Map<PdfSection, PageContent[]>()
   let next = 1
   for (const section of book.sections) {
     const labels =
@@ -52,7 +52,7 @@ export async function buildBookPdf(
   const widths = new Map(signs.map((sign) => [sign, measureTextWidth(sheet, sign, headerFooterStyles.pageNumber)]))
   const labelWidth = (label: string) => [...label].reduce((sum, sign) => sum + (widths.get(sign) ?? 0), 0)
 
-  const leaves: BookPage[] = []
+  const leaves: CombinedPdfPage[] = []
   let parent = sheet.outline
   for (const [section, pages] of contents) {
     const labels = labelsOf.get(section.id) ?? []
@@ -82,20 +82,20 @@ export async function buildBookPdf(
     drawTextLine(sheet, sign, headerFooterStyles.pageNumber, 0, 0)
   }
   progress(0.8)
-  return assembleBookPages(await loadPdf(await finishPdfDocument(sheet)), leaves, signs)
+  return assembleCombinedPdfPages(await loadPdf(await finishPdfDocument(sheet)), leaves, signs)
 }
 
-const countContentPages = (sheet: PdfKitDocument, content: Section['content']): number =>
+const countContentPages = (sheet: PdfKitDocument, content: PdfSection['content']): number =>
   'blocks' in content ? paginateBlocks(sheet, content.blocks).length : 'pages' in content ? content.pages : 1
 
-export function countSectionPages(contents: readonly Section['content'][]): number[] {
+export function countSectionPages(contents: readonly PdfSection['content'][]): number[] {
   const sheet = createPdfKitDocument()
   return contents.map((content) => countContentPages(sheet, content))
 }
 
 async function buildSectionPages(
   sheet: PdfKitDocument,
-  {content, instead, labels}: Section,
+  {content, instead, labels}: PdfSection,
   files: Uint8Array[],
 ): Promise<PageContent[]> {
   if (instead?.length === 0) return []
@@ -111,7 +111,7 @@ async function buildSectionPages(
 
 function drawHeaderAndFooter(
   sheet: PdfKitDocument,
-  {header, footer, mark}: Section,
+  {header, footer, mark}: PdfSection,
   pageWord: string,
   numberWidth: number,
 ): void {

@@ -1,18 +1,18 @@
 // The types for a book: a PDF that combines Mukda's own text, uploaded PDFs and pictures, in sections that each begin
 // on a new page.
 
-export type BookTextStyle = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note' | 'entry' | 'subentry'
+export type PdfTextStyle = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note' | 'entry' | 'subentry'
 
 /**
  * A paragraph of a book. `pageOf` is the ID of a section whose first page number is printed and linked at the right
  * margin. In the style `text`, tab-separated rows are laid out as a table.
  */
-export type Block = {style: BookTextStyle; text: string; pageOf?: string}
+export type PdfParagraph = {style: PdfTextStyle; text: string; pageOf?: string}
 
 /** The content of a section. `pdf` and `picture` are indexes into the book's list of files. */
-type SectionContent = {blocks: Block[]} | {pdf: number; pages: number} | {picture: number}
+type SectionContent = {blocks: PdfParagraph[]} | {pdf: number; pages: number} | {picture: number}
 
-export type Section = {
+export type PdfSection = {
   id: string
   /**
    * The section's content. Its length determines how many page numbers are reserved for the section, even when the
@@ -22,7 +22,7 @@ export type Section = {
   /**
    * Replacement text that is printed instead of the content, on at most as many pages. An empty list prints nothing.
    */
-  instead?: Block[]
+  instead?: PdfParagraph[]
   /**
    * The page numbers to print, if they do not simply continue from the previous section. If the replacement text in
    * `instead` is shorter, blank pages are added so that every number has a page.
@@ -39,11 +39,11 @@ export type Section = {
   stamp?: string
 }
 
-export type Book = {
+export type CombinedPdfDefinition = {
   title: string
   /** The word before a page number. */
   pageWord: string
-  sections: Section[]
+  sections: PdfSection[]
   attachments: {name: string; mediaType: string; file: number}[]
 }
 
@@ -60,10 +60,10 @@ export type StampPlaceholder = {stamp: string; isWide: boolean; object: number}
  * The part of a combined PDF that all copies share. Each copy is completed by appending its own stamp texts and the PDF
  * trailer, so `body` alone is not a valid PDF.
  */
-export type BoundBook = {body: Uint8Array<ArrayBuffer>; end: PendingPdfTrailer; blanks: StampPlaceholder[]}
+export type UnstampedPdf = {body: Uint8Array<ArrayBuffer>; end: PendingPdfTrailer; blanks: StampPlaceholder[]}
 
 /** The text of each stamp by its name. */
-export type Stamps = Record<string, string>
+export type PdfStampTexts = Record<string, string>
 
 /**
  * The result of examining an uploaded PDF. In `text`, a form feed ends each page. `flat` is set if a browser would fail

@@ -28,7 +28,7 @@ ${property('ServiceName', `com.sun.star.ucb.${service}`)}${property('URLTemplate
 )
 
 /** Switches off macros, link updates and network URLs, and makes dates Thai. Linked files are left to `removeLinks`. */
-export const conversionProfile = `<?xml version="1.0" encoding="UTF-8"?>
+export const libreOfficeProfileXml = `<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
 ${setting('Office.Common/Security/Scripting', 'DisableMacrosExecution', 'true')}
 ${setting('Office.Common/Security/Scripting', 'DisableActiveContent', 'true')}

@@ -7,9 +7,9 @@ import {pathToFileURL} from 'node:url'
 import {runInWorker} from '#lib/sheets'
 import {pdfLimits} from './book.ts'
 import {installSubstituteFonts} from './convert-fonts.ts'
-import {conversionProfile} from './convert-profile.ts'
+import {libreOfficeProfileXml} from './convert-profile.ts'
 import {prepareForConversion} from './convert-source.ts'
-import type {UnlinkedFile} from './links/remove-links.ts'
+import type {ExternalLinkRemovalResult} from './links/remove-links.ts'
 import type {PdfWorkerTask} from './pdf.worker.ts'
 import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
 
@@ -72,7 +72,7 @@ async function convert(command: string, bytes: Uint8Array, extension: string): P
   if (!reader || !source) return 'unfaithful'
   // Links are removed last, so that no other edit can create a link after the check.
   const task = {officeFile: source, extension}
-  const unlinked = await runInWorker<PdfWorkerTask, never, UnlinkedFile>(
+  const unlinked = await runInWorker<PdfWorkerTask, never, ExternalLinkRemovalResult>(
     pdfWorkerUrl,
     task,
     undefined,
@@ -85,7 +85,7 @@ async function convert(command: string, bytes: Uint8Array, extension: string): P
   const pdf = printed.get(part)
   if (pdf) return pdf
   selfTestResults.delete(command)
-  return (await missingOfficeParts(command)).includes(part) ? 'missing' : 'failed'
+  return (await listMissingLibreOfficeComponents(command)).includes(part) ? 'missing' : 'failed'
 }
 
 /**
@@ -96,7 +96,7 @@ const selfTestResults = new Map<string, Promise<string[]>>()
 const failedSelfTestCacheMs = 10 * 60_000
 
 /** Lists the LibreOffice components that do not work, such as Calc. If LibreOffice is not installed, all are listed. */
-export const missingOfficeParts = (command: string): Promise<string[]> =>
+export const listMissingLibreOfficeComponents = (command: string): Promise<string[]> =>
   selfTestResults.getOrInsertComputed(command, async () => {
     const expiry = setTimeout(() => selfTestResults.delete(command), failedSelfTestCacheMs).unref()
     const printed = await convertFiles(command, samples)
@@ -117,7 +117,7 @@ async function convertFiles(command: string, files: Files, filter?: string): Pro
   const folder = await mkdtemp(join(tmpdir(), 'mukda-convert-'))
   try {
     await mkdir(join(folder, 'profile', 'user'), {recursive: true})
-    await writeFile(join(folder, 'profile', 'user', 'registrymodifications.xcu'), conversionProfile)
+    await writeFile(join(folder, 'profile', 'user', 'registrymodifications.xcu'), libreOfficeProfileXml)
     await installSubstituteFonts(folder)
     for (const [name, bytes] of Object.entries(files)) await writeFile(join(folder, name), bytes)
     const options = [`-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`, '--headless', '--norestore']

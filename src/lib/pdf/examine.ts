@@ -46,5 +46,5 @@ const classifyFailure = (error: unknown): PdfExamination => ({
   outcome: /encrypt|password/i.test(String(error)) ? 'encrypted' : 'broken',
 })
 
-export const examineFile = ({kind, bytes}: ImportedPdfOrPicture): Promise<PdfExamination> =>
+export const examinePdfOrPicture = ({kind, bytes}: ImportedPdfOrPicture): Promise<PdfExamination> =>
   (kind === 'pdf' ? examinePdf(bytes) : examinePicture(bytes)).catch(classifyFailure)

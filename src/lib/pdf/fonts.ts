@@ -1,7 +1,7 @@
 // The fonts of a book: Sarabun, and DejaVu Sans for the symbols and scripts that Sarabun lacks.
 import {readFileSync} from 'node:fs'
 import {create, type Font, type GlyphRun} from 'fontkit'
-import {withoutPrivateUse} from '#thai'
+import {replacePrivateUseCharacters} from '#thai'
 
 const maxShapedWords = 5000
 
@@ -47,7 +47,7 @@ const hasGlyph = (font: Run['font'], letter: string) =>
 
 const toPrintableCharacters = (text: string): string[] =>
   Array.from(
-    withoutPrivateUse(text)
+    replacePrivateUseCharacters(text)
       .replace(/\p{Default_Ignorable_Code_Point}/gu, '')
       .replace(/[\s\p{Cc}]/gu, ' '),
     (letter) => lookalikes[letter] ?? letter,

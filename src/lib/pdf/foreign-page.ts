@@ -8,7 +8,12 @@ import {
   type PDFPage,
   type PDFRawStream,
 } from '@cantoo/pdf-lib'
-import {drawAnnotationAppearance, getAnnotationSubtype, needsAppearance, syncAppearanceState} from './annotations.ts'
+import {
+  drawAnnotationAppearance,
+  getAnnotationSubtype,
+  needsAppearanceStream,
+  syncAppearanceState,
+} from './annotations.ts'
 import {removeHiddenLayers} from './layers.ts'
 import {loadPdf} from './load.ts'
 import {
@@ -16,12 +21,12 @@ import {
   getAppearanceStream,
   getPdfEntry,
   listContentStreams,
+  listVisibleAnnotations,
   type PdfBox,
-  pageBox,
   pdfName,
   readPdfBox,
   readPdfNumbers,
-  visibleAnnotations,
+  readPdfPageBox,
 } from './objects.ts'
 import {createPdfKitDocument, finishPdfDocument} from './typeset.ts'
 
@@ -59,13 +64,13 @@ async function addMissingAppearances(pdf: PDFDocument): Promise<boolean[]> {
   const {context} = pdf
   const form = getPdfEntry(pdf.catalog, 'AcroForm')
   const all = pdf.getPages().flatMap((page) => {
-    const box = pageBox(page)
-    return box ? visibleAnnotations(page).map((annotation) => ({annotation, box})) : []
+    const box = readPdfPageBox(page)
+    return box ? listVisibleAnnotations(page).map((annotation) => ({annotation, box})) : []
   })
   // Content that is only marked for redaction is still on the page.
   if (all.some(({annotation}) => getAnnotationSubtype(annotation) === 'Redact')) return [false]
   for (const {annotation} of all) syncAppearanceState(annotation, form)
-  const missing = all.filter(({annotation}) => needsAppearance(annotation, form))
+  const missing = all.filter(({annotation}) => needsAppearanceStream(annotation, form))
   if (missing.length === 0) return []
   const sheet = createPdfKitDocument({compress: false})
   const results = missing.map(({annotation, box}) => drawAnnotationAppearance(sheet, annotation, form, box))
@@ -95,7 +100,7 @@ export function extractPageDrawings(source: PDFDocument): PageDrawing[] {
   // Use one copier for all pages, so that they continue to share their fonts.
   let copier: PDFObjectCopier | undefined
   return source.getPages().map((page) => {
-    const box = pageBox(page)
+    const box = readPdfPageBox(page)
     if (!box) throw new Error('A page has no size')
     const turn = ((page.getRotation().angle % 360) + 360) % 360
     const across = box[2] - box[0]
@@ -160,7 +165,7 @@ function readContentStream(page: PDFPage): {bytes: Uint8Array; coding: [string, 
  * fields.
  */
 function listAnnotationPlacements(page: PDFPage): {look: PDFRawStream; place: string}[] {
-  return visibleAnnotations(page).flatMap((annotation) => {
+  return listVisibleAnnotations(page).flatMap((annotation) => {
     const look = getAppearanceStream(annotation)
     const to = readPdfBox(annotation.lookup(pdfName('Rect')))
     const from = look && transformedBoundingBox(look)

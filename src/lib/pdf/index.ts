@@ -1,20 +1,27 @@
 // Combines text, PDFs and pictures into one PDF, called a book. Uploaded files are opened only in a worker thread with
 // time and memory limits.
 import {runInWorker} from '#lib/sheets'
-import type {Book, BoundBook, PdfExamination, Section, Stamps} from './book.ts'
+import type {CombinedPdfDefinition, PdfExamination, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
 import type {ImportedPdfOrPicture} from './examine.ts'
 import type {PdfWorkerTask} from './pdf.worker.ts'
 import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
 
-export type {Block, Book, BoundBook, PdfExamination, Section, Stamps} from './book.ts'
-export {type ConversionFailure, convertToPdf, missingOfficeParts} from './convert.ts'
+export type {
+  CombinedPdfDefinition,
+  PdfExamination,
+  PdfParagraph,
+  PdfSection,
+  PdfStampTexts,
+  UnstampedPdf,
+} from './book.ts'
+export {type ConversionFailure, convertToPdf, listMissingLibreOfficeComponents} from './convert.ts'
 export type {ImportedPdfOrPicture}
 
 /**
  * Extracts the page count and text of each file in a worker thread. A file that crashes the thread counts as broken,
  * and the remaining files get a new thread.
  */
-export async function examineBookFiles(
+export async function examineFilesForCombinedPdf(
   files: readonly ImportedPdfOrPicture[],
   limits: Partial<typeof pdfWorkerLimits> = {},
 ): Promise<PdfExamination[]> {
@@ -36,7 +43,7 @@ export async function examineBookFiles(
 }
 
 /** Counts the pages that each section's content takes in a book. */
-export const countPages = (contents: Section['content'][]): Promise<number[]> =>
+export const countPdfSectionPagesInWorker = (contents: PdfSection['content'][]): Promise<number[]> =>
   runInWorker<PdfWorkerTask, never, number[]>(pdfWorkerUrl, {contents}, undefined, pdfWorkerLimits)
 
 /**
@@ -44,7 +51,11 @@ export const countPages = (contents: Section['content'][]): Promise<number[]> =>
  * its own buffer.
  * @throws Refusal too-large
  */
-export function bindBook(book: Book, files: Uint8Array[], progress = (_done: number) => {}): Promise<BoundBook> {
+export function buildCombinedPdfInWorker(
+  book: CombinedPdfDefinition,
+  files: Uint8Array[],
+  progress = (_done: number) => {},
+): Promise<UnstampedPdf> {
   const handed = files.map(({buffer}) => buffer as ArrayBuffer)
   return runInWorker(pdfWorkerUrl, {book, files} satisfies PdfWorkerTask, progress, {...pdfWorkerLimits, handed})
 }
@@ -53,7 +64,7 @@ export function bindBook(book: Book, files: Uint8Array[], progress = (_done: num
  * Completes one copy of a combined PDF by adding that copy's stamp texts. Returns two chunks to be sent in order: the
  * body that all copies share, and this copy's stamps with the PDF trailer.
  */
-export async function buildStampedCopy({body, ...bound}: BoundBook, stamps: Stamps): Promise<Uint8Array[]> {
+export async function buildStampedCopy({body, ...bound}: UnstampedPdf, stamps: PdfStampTexts): Promise<Uint8Array[]> {
   return [
     body,
     await runInWorker<PdfWorkerTask, never, Uint8Array>(pdfWorkerUrl, {bound, stamps}, undefined, pdfWorkerLimits),

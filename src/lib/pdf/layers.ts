@@ -6,11 +6,11 @@ import {
   decodePageContent,
   decodePdfStream,
   getPdfEntry,
+  listVisibleAnnotations,
   type PdfEntry,
   pdfName,
   readPdfList,
   readPdfString,
-  visibleAnnotations,
 } from './objects.ts'
 
 export const hasLayers = (pdf: PDFDocument): boolean => getPdfEntry(pdf.catalog, 'OCProperties') !== undefined
@@ -58,7 +58,10 @@ export function removeHiddenLayers(pdf: PDFDocument): boolean {
     if (!(properties instanceof PDFDict)) return null
     const hidden = properties.keys().filter((key) => !isLayerVisible(properties.lookup(key), settings))
     if (hidden.length === 0) return null
-    const {content, movesText} = withoutLayers(read().toString('latin1'), new Set(hidden.map(readPdfString)))
+    const {content, movesText} = removeLayersFromContentStream(
+      read().toString('latin1'),
+      new Set(hidden.map(readPdfString)),
+    )
     if (movesText) isFaithful = false
     return context.stream(deflateSync(Buffer.from(content, 'latin1')), {Filter: 'FlateDecode'})
   }
@@ -79,7 +82,7 @@ export function removeHiddenLayers(pdf: PDFDocument): boolean {
   for (const page of pdf.getPages()) {
     const shown = shownPart(page.node.Resources(), () => decodePageContent(page))
     if (shown) page.node.set(pdfName('Contents'), context.register(shown))
-    const annotations = visibleAnnotations(page).filter((each) => isLayerVisible(getPdfEntry(each, 'OC'), settings))
+    const annotations = listVisibleAnnotations(page).filter((each) => isLayerVisible(getPdfEntry(each, 'OC'), settings))
     page.node.set(pdfName('Annots'), context.obj(annotations))
   }
   // Remove the visibility rules. All layers are on in the combined PDF, which would hide content that is shown only
@@ -146,7 +149,10 @@ function suppressPainting(operator: string, text: string): string {
  * Removes the painting of the `hidden` layers from a content stream. `movesText` is true if visible text continues
  * where hidden text ended, since that position depends on font metrics and is lost.
  */
-export function withoutLayers(source: string, hidden: ReadonlySet<string>): {content: string; movesText: boolean} {
+export function removeLayersFromContentStream(
+  source: string,
+  hidden: ReadonlySet<string>,
+): {content: string; movesText: boolean} {
   const open: boolean[] = []
   let content = ''
   let followsHidden = false

@@ -49,7 +49,8 @@ export function readPdfBox(entry: PdfEntry): PdfBox | null {
   return [Math.min(x1, x2), Math.min(y1, y2), Math.max(x1, x2), Math.max(y1, y2)]
 }
 
-export const pageBox = ({node}: PDFPage): PdfBox | null => readPdfBox(node.CropBox()) ?? readPdfBox(node.MediaBox())
+export const readPdfPageBox = ({node}: PDFPage): PdfBox | null =>
+  readPdfBox(node.CropBox()) ?? readPdfBox(node.MediaBox())
 
 export const listContentStreams = ({node}: PDFPage): PDFRawStream[] =>
   readPdfList(getPdfEntry(node, 'Contents')).filter((part) => part instanceof PDFRawStream)
@@ -59,7 +60,7 @@ export const decodePageContent = (page: PDFPage): Buffer =>
 
 const hiddenFlags = 0b100010
 
-export const visibleAnnotations = ({node}: PDFPage): PDFDict[] =>
+export const listVisibleAnnotations = ({node}: PDFPage): PDFDict[] =>
   readPdfList(getPdfEntry(node, 'Annots'))
     .filter((each) => each instanceof PDFDict)
     .filter((each) => !((readPdfNumber(getPdfEntry(each, 'F')) ?? 0) & hiddenFlags))

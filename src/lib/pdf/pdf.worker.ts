@@ -1,16 +1,16 @@
 import {serveWorkerTasks} from '#lib/sheets'
-import {buildBookPdf, countSectionPages} from './bind.ts'
-import type {Book, BoundBook, PdfExamination, Section, Stamps} from './book.ts'
-import {examineFile, type ImportedPdfOrPicture} from './examine.ts'
-import {removeLinks, type UnlinkedFile} from './links/remove-links.ts'
-import {buildStampedEnding} from './stamp.ts'
+import {countSectionPages, renderCombinedPdf} from './bind.ts'
+import type {CombinedPdfDefinition, PdfExamination, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
+import {examinePdfOrPicture, type ImportedPdfOrPicture} from './examine.ts'
+import {type ExternalLinkRemovalResult, removeLinks} from './links/remove-links.ts'
+import {buildPdfStampsAndTrailer} from './stamp.ts'
 
 export type PdfWorkerTask =
   | {foreign: readonly ImportedPdfOrPicture[]}
   | {officeFile: Uint8Array; extension: string}
-  | {book: Book; files: Uint8Array[]}
-  | {contents: Section['content'][]}
-  | {bound: Omit<BoundBook, 'body'>; stamps: Stamps}
+  | {book: CombinedPdfDefinition; files: Uint8Array[]}
+  | {contents: PdfSection['content'][]}
+  | {bound: Omit<UnstampedPdf, 'body'>; stamps: PdfStampTexts}
 
 // Silence pdf-lib, which warns about every flaw that it skips and quotes the file's content.
 console.warn = () => {}
@@ -18,15 +18,15 @@ console.warn = () => {}
 await serveWorkerTasks<
   PdfWorkerTask,
   PdfExamination | 'begun' | number,
-  BoundBook | Uint8Array | UnlinkedFile | number[] | null
+  UnstampedPdf | Uint8Array | ExternalLinkRemovalResult | number[] | null
 >(
   async (task, send) => {
     if ('officeFile' in task) return removeLinks(task.officeFile, task.extension)
-    if ('book' in task) return buildBookPdf(task.book, task.files, send)
+    if ('book' in task) return renderCombinedPdf(task.book, task.files, send)
     if ('contents' in task) return countSectionPages(task.contents)
-    if ('bound' in task) return buildStampedEnding(task.bound, task.stamps)
+    if ('bound' in task) return buildPdfStampsAndTrailer(task.bound, task.stamps)
     send('begun')
-    for (const file of task.foreign) send(await examineFile(file))
+    for (const file of task.foreign) send(await examinePdfOrPicture(file))
     return null
   },
   (result) => (result && typeof result === 'object' && 'body' in result ? [result.body.buffer] : []),

@@ -1,7 +1,7 @@
 // Reads a PDF's text for the search. Thai comes out of PDFs with flaws that depend on the program which wrote them.
 import type {PDFDocument, PDFPage} from '@cantoo/pdf-lib'
 import {getDocumentProxy} from 'unpdf'
-import {cleanText, withoutPrivateUse} from '#thai'
+import {cleanText, replacePrivateUseCharacters} from '#thai'
 import {pdfLimits} from './book.ts'
 import {decodePageContent} from './objects.ts'
 
@@ -58,7 +58,7 @@ function pageText(items: readonly Item[], page: PDFPage): string {
 
 const cleanExtractedText = (text: string) =>
   cleanText(
-    withoutPrivateUse(text)
+    replacePrivateUseCharacters(text)
       .replace(/\p{Cc}/gu, ' ')
       // Remove spaces before Thai marks and vowels that cannot begin a word.
       .replace(/ +(?=[\u0e30-\u0e3a\u0e47-\u0e4e])/g, '')

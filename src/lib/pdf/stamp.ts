@@ -1,7 +1,7 @@
 // Writes the final part of one copy of a combined PDF: its stamps, each printed in the page header and as a faint
 // watermark.
 import {PDFContext, PDFRef} from '@cantoo/pdf-lib'
-import {a4PageSize, type BoundBook, headerFooterMargin, headerFooterStyles, type Stamps} from './book.ts'
+import {a4PageSize, headerFooterMargin, headerFooterStyles, type PdfStampTexts, type UnstampedPdf} from './book.ts'
 import {extractPageDrawings} from './foreign-page.ts'
 import {loadPdf} from './load.ts'
 import {
@@ -18,7 +18,7 @@ import {writePdfEnd} from './write-pdf.ts'
  * Builds the final bytes of one copy, with its stamps and the PDF trailer.
  * @throws Error if a stamp's text is missing, so that no page is issued unstamped
  */
-export async function buildStampedEnding({end, blanks}: Omit<BoundBook, 'body'>, stamps: Stamps) {
+export async function buildPdfStampsAndTrailer({end, blanks}: Omit<UnstampedPdf, 'body'>, stamps: PdfStampTexts) {
   const context = PDFContext.create()
   if (blanks.length === 0) return writePdfEnd(context, end)
   context.largestObjectNumber = Math.max(end.offsets.length - 1, ...blanks.map(({object}) => object))

@@ -1,8 +1,8 @@
 // Lays out Thai text on A4 pages. PDFKit shapes the letters, but breaks lines only at spaces, which Thai does not put
 // between words.
 import PdfKit from 'pdfkit'
-import {pastedBlocks, type TableBlock} from '#thai'
-import {a4, a4PageSize, type Block, type BookTextStyle, headerFooterHeight} from './book.ts'
+import {parseBlocksIfTextHasTabs, type TableBlock} from '#thai'
+import {a4, a4PageSize, headerFooterHeight, type PdfParagraph, type PdfTextStyle} from './book.ts'
 import {pdfFonts, splitIntoFontRuns} from './fonts.ts'
 
 export type PdfKitDocument = PDFKit.PDFDocument
@@ -34,7 +34,7 @@ export function addPicture(sheet: PdfKitDocument, bytes: Uint8Array): void {
 export type FontStyle = {font: keyof typeof pdfFonts; size: number; colour?: string}
 type ParagraphStyle = FontStyle & {before: number; indent?: number; centred?: true; keepsNext?: true}
 
-const paragraphStyles: Record<BookTextStyle, ParagraphStyle> = {
+const paragraphStyles: Record<PdfTextStyle, ParagraphStyle> = {
   title: {font: 'bold', size: 22, before: 190, centred: true},
   subtitle: {font: 'regular', size: 15, before: 12, centred: true},
   heading: {font: 'bold', size: 16, before: 6, keepsNext: true},
@@ -123,7 +123,7 @@ export type PositionedLine = {text: string; look: ParagraphStyle; y: number; pag
 type UnplacedLine = Omit<PositionedLine, 'y'> & {before?: number; needs?: number; head?: Omit<PositionedLine, 'y'>[]}
 
 /** Lays out text blocks and returns the lines of each page. */
-export function paginateBlocks(sheet: PdfKitDocument, blocks: readonly Block[]): PositionedLine[][] {
+export function paginateBlocks(sheet: PdfKitDocument, blocks: readonly PdfParagraph[]): PositionedLine[][] {
   const pages: PositionedLine[][] = blocks.length > 0 ? [[]] : []
   let y = margin.top
   for (const {before = 0, needs = 1, head = [], ...line} of blocks.flatMap((block) => blockLines(sheet, block))) {
@@ -142,10 +142,10 @@ export function paginateBlocks(sheet: PdfKitDocument, blocks: readonly Block[]):
   return pages
 }
 
-function blockLines(sheet: PdfKitDocument, {style, text, pageOf}: Block): UnplacedLine[] {
+function blockLines(sheet: PdfKitDocument, {style, text, pageOf}: PdfParagraph): UnplacedLine[] {
   const look = paragraphStyles[style]
   if (style !== 'text' || pageOf) return textLines(sheet, text, look, pageOf)
-  return pastedBlocks(text).flatMap((block) => {
+  return parseBlocksIfTextHasTabs(text).flatMap((block) => {
     if (block.kind === 'table') return tableLines(sheet, block)
     if (block.kind === 'text') return textLines(sheet, block.text, look)
     return block.items.flatMap((item) =>

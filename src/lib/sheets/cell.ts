@@ -8,13 +8,13 @@ export type DateCell = {date: Day}
  * A cell without a readable value: an error, a formula that was never calculated, a date that does not exist, or bytes
  * that are no text.
  */
-export type BadCell = {bad: 'error' | 'formula' | 'date' | 'bytes'; text: string}
+export type UnreadableCell = {bad: 'error' | 'formula' | 'date' | 'bytes'; text: string}
 
 /**
  * The value of a spreadsheet cell. Null is empty, text is exactly as in the file, and a number formatted as a date is a
  * `DateCell`.
  */
-export type Cell = null | string | number | DateCell | BadCell
+export type Cell = null | string | number | DateCell | UnreadableCell
 
 /**
  * A spreadsheet row that has at least one value. `row` is its displayed number. `hidden` means hidden manually or by a
@@ -50,24 +50,25 @@ export type Sheet = {
 
 export const isDateCell = (cell: Cell): cell is DateCell => typeof cell === 'object' && cell !== null && 'date' in cell
 
-export const isBadCell = (cell: Cell): cell is BadCell => typeof cell === 'object' && cell !== null && 'bad' in cell
+export const isUnreadableCell = (cell: Cell): cell is UnreadableCell =>
+  typeof cell === 'object' && cell !== null && 'bad' in cell
 
 const looksLikeData = (cell: Cell) =>
   typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
 
 /** Whether a row looks like column headings: it has several cells, and no date or large number. */
-export const isTextRow = ({cells}: Row): boolean => cells.length > 1 && !cells.some(looksLikeData)
+export const looksLikeHeadingRow = ({cells}: Row): boolean => cells.length > 1 && !cells.some(looksLikeData)
 
 /** A cell as text: a number in plain digits, a day as `5 มี.ค. 2531`, the original text of what could not be read. */
 export function formatCellAsText(cell: Cell | undefined): string {
   if (cell === null || cell === undefined) return ''
   if (typeof cell === 'string') return cell
-  if (typeof cell === 'number') return plainDigits(cell)
+  if (typeof cell === 'number') return formatNumberWithoutExponent(cell)
   return 'date' in cell ? formatDay(cell.date, 'th', 'short') : cell.text
 }
 
 /** Formats a number with a spreadsheet's precision: up to 15 digits, without an exponent or a trailing `.0`. */
-export function plainDigits(value: number): string {
+export function formatNumberWithoutExponent(value: number): string {
   const shortest = String(value)
   if (shortest.length <= 15 && !shortest.includes('e')) return shortest
   const [digits = '', exponent = '0'] = Number(value.toPrecision(15)).toExponential().split('e')

@@ -55,7 +55,7 @@ function isMostlyUtf8(bytes: Uint8Array): boolean {
 }
 
 /** Converts decoded text to a cell: null if the text is empty, and an `UnreadableCell` if it had invalid bytes. */
-export function textCell(text: string): Cell {
+export function decodedTextToCell(text: string): Cell {
   if (text === '') return null
   return text.includes(replacement) ? {bad: 'bytes', text} : text
 }

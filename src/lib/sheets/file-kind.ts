@@ -1,7 +1,7 @@
 // Finds the kind of a file from its content, because names can be wrong.
 import {Refusal} from '#lib'
 import {decodeText, detectUtf16} from './encoding.ts'
-import {binaryTooLarge, encryptedSheetRefusal, sheetLimits} from './limits.ts'
+import {binaryWorkbookTooLargeRefusal, encryptedSheetRefusal, sheetLimits} from './limits.ts'
 
 /**
  * The extension under which a spreadsheet file is stored. An HTML table is stored as `xls`, so that it opens in a
@@ -50,7 +50,7 @@ const sampleBytes = 64 * 1024
 export async function detectSheetKind(bytes: Uint8Array): Promise<SheetKind> {
   const format = await detectSheetFormat(bytes)
   if ((format === 'xls' || format === 'xlsb') && bytes.length > sheetLimits.binaryBytes)
-    throw binaryTooLarge(sheetLimits.binaryBytes)
+    throw binaryWorkbookTooLargeRefusal(sheetLimits.binaryBytes)
   return format === 'web' ? 'xls' : format
 }
 

@@ -1,19 +1,19 @@
 // Reads and writes spreadsheets and CSV files as rows of cells, within limits on their size.
 
 export {
-  type BadCell,
   type Cell,
   formatCellAsText,
-  isBadCell,
+  formatNumberWithoutExponent,
   isDateCell,
-  isTextRow,
+  isUnreadableCell,
+  looksLikeHeadingRow,
   type MergedRange,
   type PackedRows,
-  plainDigits,
   type Row,
   type Sheet,
+  type UnreadableCell,
 } from './cell.ts'
-export {decodeText, decodeTextChunks, textCell} from './encoding.ts'
+export {decodedTextToCell, decodeText, decodeTextChunks} from './encoding.ts'
 export {
   acceptedSheetExtensions,
   detectSheetFormat,
@@ -22,28 +22,28 @@ export {
   sheetMediaTypes,
 } from './file-kind.ts'
 export {
-  binaryTooLarge,
+  binaryWorkbookTooLargeRefusal,
   checkFileSize,
   corruptSheetRefusal,
   encryptedSheetRefusal,
   extraRowAllowance,
-  inflatedSizeRefusal,
   maxCellCharacters,
   maxSheetRowNumber,
   type SheetLimits,
   sheetLimits,
   sheetLimitsMessage,
-  tooManyColumns,
-  tooManyRows,
-  tooManySheets,
+  tooManyColumnsRefusal,
+  tooManyRowsRefusal,
+  tooManySheetsRefusal,
   unreadableBinaryRefusal,
+  unzippedSizeTooLargeRefusal,
 } from './limits.ts'
 export {clearCoveredCells, parseMergedRange} from './merged-cells.ts'
-export {packRows, rowsBetween, rowsPerPackedBlock, unpackRows} from './packed-rows.ts'
+export {iterateRowsBetween, packRows, rowsPerPackedBlock, unpackRows} from './packed-rows.ts'
 export {readSheets} from './read-sheet.ts'
 export {isoToDateCell, serialToDateCell} from './serial-day.ts'
 export {parseSheetsInWorker, serveSheetParser} from './sheet-thread.ts'
-export {runInWorker, sendInPieces, serveWorkerTasks} from './worker.ts'
+export {createBatchedSender, runInWorker, serveWorkerTasks} from './worker.ts'
 export {streamCsv} from './write-csv.ts'
 export {streamWorkbook, writeWorkbook} from './write-workbook.ts'
-export {columnName, type WrittenCell} from './written-cell.ts'
+export {columnName, type ExportCellValue} from './written-cell.ts'

@@ -57,18 +57,18 @@ export const encryptedSheetRefusal = () => new Refusal('invalid', {key: 'sheet.e
 
 export const unreadableBinaryRefusal = () => new Refusal('invalid', {key: 'sheet.binaryUnread'})
 
-export const binaryTooLarge = (bytes: number) =>
+export const binaryWorkbookTooLargeRefusal = (bytes: number) =>
   new Refusal('too-large', {key: 'sheet.binaryTooLarge', values: {mb: Math.round(bytes / megabyte)}})
 
-export const tooManyRows = (rows: number) => new Refusal('too-large', {key: 'sheet.tooManyRows', values: {rows}})
+export const tooManyRowsRefusal = (rows: number) => new Refusal('too-large', {key: 'sheet.tooManyRows', values: {rows}})
 
-export const tooManyColumns = (columns: number) =>
+export const tooManyColumnsRefusal = (columns: number) =>
   new Refusal('too-large', {key: 'sheet.tooManyColumns', values: {columns}})
 
-export const tooManySheets = (sheets: number) =>
+export const tooManySheetsRefusal = (sheets: number) =>
   new Refusal('too-large', {key: 'sheet.tooManySheets', values: {sheets}})
 
-export const inflatedSizeRefusal = (bytes: number) =>
+export const unzippedSizeTooLargeRefusal = (bytes: number) =>
   new Refusal('too-large', {key: 'sheet.inflatesTooFar', values: {mb: Math.round(bytes / megabyte)}})
 
 /** Refuses a file that is too large before reading anything in it. */

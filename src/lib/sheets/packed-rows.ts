@@ -33,7 +33,7 @@ export function unpackRows<Item>(bytes: Uint8Array): Item[] {
  * Yields a sheet's rows strictly between the row numbers `after` and `before`. Compressed blocks are unpacked only if
  * `isRelevant` accepts them.
  */
-export function* rowsBetween(
+export function* iterateRowsBetween(
   sheet: Sheet,
   after: number,
   before: number,

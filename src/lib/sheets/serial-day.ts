@@ -1,7 +1,7 @@
 // Reads dates as workbooks store them: as days counted from 1900 or 1904, or in ISO form.
 
 import {addDays, buddhistOffset, dayFromParts, daysInMonth, isDay} from '#thai'
-import {type BadCell, type DateCell, plainDigits} from './cell.ts'
+import {type DateCell, formatNumberWithoutExponent, type UnreadableCell} from './cell.ts'
 
 /**
  * The first spreadsheet date serial that is reliable: 61, or 1 March 1900. Excel wrongly treats 1900 as a leap year, so
@@ -24,15 +24,15 @@ const maxGregorianYear = 2100
  * Converts a spreadsheet's serial number to a date cell, dropping the time. `isBuddhist` means that the cell's format
  * shows the Buddhist year.
  */
-export function serialToDateCell(serial: number, from1904: boolean, isBuddhist: boolean): DateCell | BadCell {
+export function serialToDateCell(serial: number, from1904: boolean, isBuddhist: boolean): DateCell | UnreadableCell {
   const count = Math.floor(serial + halfSecond) + (from1904 ? days1904 : 0)
-  if (!(count >= firstTrueSerial && count <= lastSerial)) return invalidDateCell(plainDigits(serial))
+  if (!(count >= firstTrueSerial && count <= lastSerial)) return invalidDateCell(formatNumberWithoutExponent(serial))
   const [year = 0, month = 0, day = 0] = addDays(dayZero, count).split('-').map(Number)
   return buildDateCell(isBuddhist ? year + buddhistOffset : year, month, day)
 }
 
 /** Parses an ISO date such as `1988-03-05`, with or without a time, as stored in cells of type `d`. */
-export function isoToDateCell(text: string, isBuddhist = false): DateCell | BadCell {
+export function isoToDateCell(text: string, isBuddhist = false): DateCell | UnreadableCell {
   const [, year = '', month = '', day = ''] = /^(\d{4})-(\d\d)-(\d\d)(?:T[\d:.]*Z?)?$/.exec(text) ?? []
   return year === ''
     ? invalidDateCell(text)
@@ -43,7 +43,7 @@ export function isoToDateCell(text: string, isBuddhist = false): DateCell | BadC
  * Builds a date cell from the date as displayed. A year above 2400 is taken as Buddhist Era, because typing 5/3/2531
  * into a cell stores the year 2531.
  */
-function buildDateCell(shownYear: number, month: number, day: number): DateCell | BadCell {
+function buildDateCell(shownYear: number, month: number, day: number): DateCell | UnreadableCell {
   const year = shownYear >= minBuddhistYear ? shownYear - buddhistOffset : shownYear
   const tooEarly = year < minGregorianYear && shownYear < minBuddhistYear
   const exists = month >= 1 && month <= 12 && day >= 1 && day <= daysInMonth(year, month)
@@ -52,4 +52,4 @@ function buildDateCell(shownYear: number, month: number, day: number): DateCell 
   return isDay(date) ? {date} : invalidDateCell(`${day}/${month}/${shownYear}`)
 }
 
-const invalidDateCell = (text: string): BadCell => ({bad: 'date', text})
+const invalidDateCell = (text: string): UnreadableCell => ({bad: 'date', text})

@@ -1,7 +1,7 @@
 // Transfers parsed sheets from a worker thread to its caller. This file holds both the sending and the receiving side.
 import type {Row, Sheet} from './cell.ts'
 import type {SheetLimits} from './limits.ts'
-import {runInWorker, sendInPieces, serveWorkerTasks} from './worker.ts'
+import {createBatchedSender, runInWorker, serveWorkerTasks} from './worker.ts'
 
 type Task = {bytes: Uint8Array; most: SheetLimits}
 
@@ -23,7 +23,7 @@ export const serveSheetParser = (parse: (bytes: Uint8Array, most: SheetLimits) =
   serveWorkerTasks<Task, Piece, null>(async ({bytes, most}, send) => {
     for (const {rows, ...frame} of await parse(bytes, most)) {
       send(frame)
-      const pieces = sendInPieces<Row>(send)
+      const pieces = createBatchedSender<Row>(send)
       for (const row of rows) pieces.add(row)
       pieces.end()
     }

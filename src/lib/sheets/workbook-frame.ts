@@ -12,7 +12,7 @@ const minWidth = 12
 const maxWidth = 60
 
 /** Builds all XML files of a single-sheet .xlsx archive except the worksheet itself, as `[path, xml]` pairs. */
-export const workbookFrame = (sheet: string): [string, string][] => [
+export const buildXlsxBoilerplateParts = (sheet: string): [string, string][] => [
   ['[Content_Types].xml', contentTypes],
   ['_rels/.rels', relations([['officeDocument', 'xl/workbook.xml']])],
   ['xl/workbook.xml', workbook(sheet)],
@@ -27,7 +27,10 @@ export const workbookFrame = (sheet: string): [string, string][] => [
 ]
 
 /** The beginning of the sheet, up to its first row. */
-export function sheetHead(headings: readonly string[], widths: readonly (number | undefined)[] = []): string {
+export function buildWorksheetOpeningXml(
+  headings: readonly string[],
+  widths: readonly (number | undefined)[] = [],
+): string {
   const columns = headings.map((heading, at) => {
     const width = widths[at] ?? Math.min(maxWidth, Math.max(minWidth, [...heading].length + 4))
     return `<col min="${at + 1}" max="${at + 1}" width="${width}" customWidth="1"/>`

@@ -134,7 +134,7 @@ export async function serveWorkerTasks<Input, Piece, Result>(
 const itemsPerMessage = 1000
 
 /** Sends a long list from thread to thread in pieces, so that neither side holds a second copy of it. */
-export function sendInPieces<Item>(send: (items: Item[]) => void): {add(item: Item): void; end(): void} {
+export function createBatchedSender<Item>(send: (items: Item[]) => void): {add(item: Item): void; end(): void} {
   let items: Item[] = []
   const end = () => {
     if (items.length > 0) send(items)

@@ -1,13 +1,13 @@
 // Writes CSV files that any spreadsheet opens with the right characters, and that contain no formula.
 import {formatDay} from '#thai'
-import type {WrittenCell} from './written-cell.ts'
+import type {ExportCellValue} from './written-cell.ts'
 
 const byteOrderMark = '\ufeff'
 const rowsAtOnce = 1000
 
 type Table = {
   headings: readonly string[]
-  rows: Iterable<readonly WrittenCell[]> | AsyncIterable<readonly WrittenCell[]>
+  rows: Iterable<readonly ExportCellValue[]> | AsyncIterable<readonly ExportCellValue[]>
 }
 
 /**
@@ -32,9 +32,9 @@ export async function* streamCsv({headings, rows}: Table): AsyncGenerator<Uint8A
 export const writeCsv = async (table: Table): Promise<Uint8Array> =>
   Buffer.concat(await Array.fromAsync(streamCsv(table)))
 
-const formatCsvLine = (cells: readonly WrittenCell[]) => `${cells.map(formatCsvField).join(',')}\r\n`
+const formatCsvLine = (cells: readonly ExportCellValue[]) => `${cells.map(formatCsvField).join(',')}\r\n`
 
-function formatCsvField(cell: WrittenCell): string {
+function formatCsvField(cell: ExportCellValue): string {
   if (cell === null) return ''
   if (typeof cell === 'number') return String(cell)
   const text = typeof cell === 'string' ? escapeFormula(cell) : formatDay(cell.date, 'th', 'short')

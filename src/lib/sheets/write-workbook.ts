@@ -1,8 +1,8 @@
 // Writes an .xlsx workbook with one sheet as a stream, so that only the current chunk of rows is in memory.
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
-import {sheetHead, workbookFrame} from './workbook-frame.ts'
-import {cellStyleIds, columnName, rowXml, type WrittenCell} from './written-cell.ts'
+import {buildWorksheetOpeningXml, buildXlsxBoilerplateParts} from './workbook-frame.ts'
+import {buildXlsxRowXml, cellStyleIds, columnName, type ExportCellValue} from './written-cell.ts'
 
 type Workbook = {
   sheet: string
@@ -11,7 +11,7 @@ type Workbook = {
   widths?: readonly (number | undefined)[]
   /** Long texts wrap. */
   wrap?: boolean
-  rows: Iterable<readonly WrittenCell[]> | AsyncIterable<readonly WrittenCell[]>
+  rows: Iterable<readonly ExportCellValue[]> | AsyncIterable<readonly ExportCellValue[]>
 }
 
 /** The number of rows per chunk, small enough not to delay other requests. */
@@ -30,7 +30,8 @@ export async function* streamWorkbook(workbook: Workbook): AsyncGenerator<Uint8A
   const pieces = zip.outputStream as Readable
   const sheet = Readable.from(sheetPieces(workbook), {highWaterMark: 1})
   sheet.on('error', (error) => pieces.destroy(error))
-  for (const [name, xml] of workbookFrame(workbook.sheet)) zip.addBuffer(Buffer.from(xml), name, fixedTimestamp)
+  for (const [name, xml] of buildXlsxBoilerplateParts(workbook.sheet))
+    zip.addBuffer(Buffer.from(xml), name, fixedTimestamp)
   zip.addReadStream(sheet, 'xl/worksheets/sheet1.xml', fixedTimestamp)
   zip.end()
   try {
@@ -44,10 +45,10 @@ async function* sheetPieces(workbook: Workbook): AsyncGenerator<Buffer> {
   const {headings, rows, wrap} = workbook
   const textStyle = wrap ? cellStyleIds.wrapped : cellStyleIds.text
   let row = 1
-  let xml = sheetHead(headings, workbook.widths) + rowXml(row, headings, cellStyleIds.heading)
+  let xml = buildWorksheetOpeningXml(headings, workbook.widths) + buildXlsxRowXml(row, headings, cellStyleIds.heading)
   for await (const cells of rows) {
     row += 1
-    xml += rowXml(row, cells, textStyle)
+    xml += buildXlsxRowXml(row, cells, textStyle)
     if (row % rowsAtOnce !== 0) continue
     yield Buffer.from(xml)
     xml = ''

@@ -4,7 +4,7 @@ import {type Day, daysBetween} from '#thai'
 import {maxCellCharacters} from './limits.ts'
 
 /** Text, a number, a day (shown in the Buddhist Era), or nothing. */
-export type WrittenCell = string | number | {date: Day} | null
+export type ExportCellValue = string | number | {date: Day} | null
 
 export const cellStyleIds = {text: 0, heading: 1, date: 2, wrapped: 3} as const
 
@@ -18,14 +18,14 @@ export function columnName(column: number): string {
 }
 
 /** The XML of a row; `row` is the number a spreadsheet shows. */
-export function rowXml(row: number, cells: readonly WrittenCell[], textStyle: number): string {
+export function buildXlsxRowXml(row: number, cells: readonly ExportCellValue[], textStyle: number): string {
   let xml = `<row r="${row}">`
   for (let column = 0; column < cells.length; column += 1)
     xml += cellXml(`${columnName(column)}${row}`, cells[column] ?? null, textStyle)
   return `${xml}</row>`
 }
 
-function cellXml(reference: string, cell: WrittenCell, textStyle: number): string {
+function cellXml(reference: string, cell: ExportCellValue, textStyle: number): string {
   if (cell === null || cell === '') return ''
   if (typeof cell === 'number') return numberXml(reference, cell)
   if (typeof cell === 'string') return textXml(reference, cell, textStyle)

@@ -10,8 +10,8 @@ import {
   parseCellDate,
 } from './days.ts'
 import type {Column} from './form.ts'
-import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
-import {cleanCell, isEmptyCell, wordKey} from './texts.ts'
+import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
+import {cleanCell, isEmptyCell, normaliseForMatching} from './texts.ts'
 
 /** A date column with its cells, one for each record. */
 export type DayColumn = {column: Column; cells: readonly Cell[]}
@@ -77,14 +77,14 @@ export function resolveDateFormats(
   function ask(of: DateColumnState, about: string, choices: string[], cells: readonly Cell[], settled: string | null) {
     const column = of.column.heading + place.name
     const values = {column, example: cleanCell(cells[0])}
-    const question = {id: `${about}:${of.column.field}${place.name}`, asks: tableMessage(`ask.${about}`, values)}
+    const question = {id: `${about}:${of.column.field}${place.name}`, asks: buildImportMessage(`ask.${about}`, values)}
     const answer = asking.ask(
-      {...question, column: of.column.heading, choices: () => methodChoices(...choices)},
+      {...question, column: of.column.heading, choices: () => buildTranslatedAnswerChoices(...choices)},
       cells.length,
       settled,
     )
     if (answer !== null && answer !== 'dayFirst' && answer !== 'asShown')
-      asking.remark(tableMessage('remark.days', {column, way: answer}), {column: of.column.heading})
+      asking.remark(buildImportMessage('remark.days', {column, way: answer}), {column: of.column.heading})
     return answer
   }
   for (const each of all) {
@@ -134,7 +134,11 @@ function chooseDateOrder(
   if (others.size === 0) return monthFirstElsewhere ? null : 'dayFirst'
   // US settings write Gregorian years, so a single month-first date with a Buddhist year may be a typing error.
   const [only, second] = all.flatMap((each) => each.proofs.monthFirst)
-  if (others.has('monthFirst') && second === undefined && /2[45]\d\d/.test(wordKey(cleanCell(only)).slice(-4)))
+  if (
+    others.has('monthFirst') &&
+    second === undefined &&
+    /2[45]\d\d/.test(normaliseForMatching(cleanCell(only)).slice(-4))
+  )
     return null
   return others.size === 1 ? ([...others][0] ?? null) : null
 }

@@ -1,8 +1,8 @@
 // Parses the date in a cell, using the format determined for its column.
 import {type Cell, formatCellAsText, isDateCell, serialToDateCell} from '#lib/sheets'
-import {arabicDigits, type DateConvention, type Day, plainNumber, readThaiDate} from '#thai'
+import {arabicDigits, type DateConvention, type Day, normaliseIdentifierNumber, readThaiDate} from '#thai'
 import type {CellValueError} from './form.ts'
-import {tableMessage} from './question-collector.ts'
+import {buildImportMessage} from './question-collector.ts'
 
 /**
  * How to interpret the dates in an imported column. Each string field settles one ambiguity, such as whether the day or
@@ -37,7 +37,7 @@ export type DateAmbiguity = 'shortYear' | 'serial' | 'dateCell'
  */
 const isSerial = (cell: Cell): boolean =>
   /[\d๐-๙]{5}/.test(formatCellAsText(cell)) &&
-  /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(plainNumber(formatCellAsText(cell)))
+  /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(normaliseIdentifierNumber(formatCellAsText(cell)))
 
 export function classifyDateAmbiguity(cell: Cell): DateAmbiguity | null {
   if (typeof cell === 'object') return isDateCell(cell) ? 'dateCell' : null
@@ -48,15 +48,15 @@ export function classifyDateAmbiguity(cell: Cell): DateAmbiguity | null {
 }
 
 const unansweredError: CellValueError = {
-  problem: tableMessage('problem.dayWaits'),
-  hint: tableMessage('problem.answerFirst'),
+  problem: buildImportMessage('problem.dayWaits'),
+  hint: buildImportMessage('problem.answerFirst'),
 }
 const writeDay = {key: 'workbook.cell.writeDay'}
 
 export function parseCellDate(cell: Cell, form: ColumnDateFormat): Day | CellValueError {
   if (isDateCell(cell)) return form.dateCells === 'asShown' ? cell.date : recoverTypedDate(cell.date, form.dateCells)
   if (typeof cell === 'number' || isSerial(cell))
-    return parseSerialDate(Number(plainNumber(formatCellAsText(cell))), form)
+    return parseSerialDate(Number(normaliseIdentifierNumber(formatCellAsText(cell))), form)
   if (form.order === null && detectDateOrder(cell) !== null) return unansweredError
   return parseDateText(formatCellAsText(cell), {
     monthFirst: form.order === 'monthFirst',

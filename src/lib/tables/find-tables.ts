@@ -1,9 +1,9 @@
 // Finds the tables in a workbook by their headings, wherever they are on a sheet.
 import {Refusal} from '#lib'
-import {isDateCell, isTextRow, type Row, type Sheet, sheetLimits} from '#lib/sheets'
+import {isDateCell, looksLikeHeadingRow, type Row, type Sheet, sheetLimits} from '#lib/sheets'
 import type {Heading, HeadingReader} from './headings.ts'
-import {filledCells, hasFigures, isColumnNumberRow, joinRowText} from './lines.ts'
-import {tableMessage} from './question-collector.ts'
+import {hasNumericCell, isColumnNumberRow, joinRowText, listNonEmptyCells} from './lines.ts'
+import {buildImportMessage} from './question-collector.ts'
 import {hasLongNumber, isEmptyCell} from './texts.ts'
 
 /** A table found in a sheet: its titles, its headings and the rows beneath them. */
@@ -40,12 +40,13 @@ export function findTables(sheets: readonly Sheet[], reader: HeadingReader, minH
     .take(sheetLimits.sheets + 1)
     .toArray()
   if (named.length > sheetLimits.sheets)
-    throw new Refusal('too-large', tableMessage('problem.tooManyTables', {most: sheetLimits.sheets}))
+    throw new Refusal('too-large', buildImportMessage('problem.tooManyTables', {most: sheetLimits.sheets}))
   if (named.length > 0) return named
   const shaped = sheets.filter(({rows}) => rows.length > 0).map((sheet) => detectTableByShape(sheet, reader))
   const first =
     shaped.find(
-      ({rows}) => (minHeadings === 1 && rows.length > coverLines) || rows.some((row) => filledCells(row).length > 1),
+      ({rows}) =>
+        (minHeadings === 1 && rows.length > coverLines) || rows.some((row) => listNonEmptyCells(row).length > 1),
     ) ?? shaped[0]
   return shaped.filter((each) => joinHeadingLabels(each) === joinHeadingLabels(first ?? each))
 }
@@ -65,7 +66,7 @@ function* findTablesInSheet(
   for (let titles = 0; head; ) {
     const next = nextHead(sheet, head, reader, Math.max(2, wanted))
     let end = next?.from ?? sheet.rows.length
-    while (next && end > head.to && filledCells(sheet.rows[end - 1]!).length === 1) end -= 1
+    while (next && end > head.to && listNonEmptyCells(sheet.rows[end - 1]!).length === 1) end -= 1
     yield buildDetectedTable(sheet, titles, head, end, reader)
     titles = end
     head = next
@@ -104,7 +105,7 @@ function findHeadingsAt({rows, merges = []}: Sheet, from: number, reader: Headin
   const heads: HeadingRange[] = [{from, to: from + 1, score: 0}]
   // In a ledger, every data row contains digits. A row without digits may therefore be the upper or lower half of a
   // two-row heading, even if none of its words is recognised.
-  const mayBeHalves = (row: Row) => reader.entries && !hasFigures(row)
+  const mayBeHalves = (row: Row) => reader.entries && !hasNumericCell(row)
   const mayName = (row: Row) => !holdsValues(row) && (mayBeHalves(row) || countKnownHeadings(row, reader) > 0)
   if (!rows.slice(from, from + maxHeadingRows).some(mayName)) return heads[0]!
   const begins = rows[from]!.row
@@ -132,7 +133,7 @@ export const isSameRow = (one: Row, other: Row): boolean =>
   one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
 
 export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean =>
-  isTextRow(row) && countKnownHeadings(row, reader) > 1
+  looksLikeHeadingRow(row) && countKnownHeadings(row, reader) > 1
 
 /** Finds the next different set of headings on the same sheet, or null. */
 function nextHead(sheet: Sheet, {from, to}: HeadingRange, reader: HeadingReader, wanted: number): HeadingRange | null {
@@ -166,7 +167,7 @@ function buildDetectedTable(
  * contains data.
  */
 function detectTableByShape(sheet: Sheet, reader: HeadingReader): DetectedTable {
-  const widths = sheet.rows.slice(0, maxHeadingSearchRows).map((row) => filledCells(row).length)
+  const widths = sheet.rows.slice(0, maxHeadingSearchRows).map((row) => listNonEmptyCells(row).length)
   const usual = widths.toSorted((one, other) => other - one)[Math.floor(widths.length / 4)] ?? 0
   const from = widths.findIndex((width) => width >= minHeadingShare * usual)
   const top = sheet.rows[from]!

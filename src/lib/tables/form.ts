@@ -160,7 +160,7 @@ export type ImportTarget = {
   agency?: {name: string; own: readonly string[]; others: readonly string[]} | undefined
 }
 
-export type TableForm<F extends string = string> = {
+export type ImportTableDefinition<F extends string = string> = {
   /** The name under which the user's column choices are saved. */
   name: string
   columns: readonly Column<F>[]

@@ -1,9 +1,9 @@
 // Reads column headings that span one to three rows, and finds which declared columns each may mean.
-import {columnName, isBadCell, type MergedRange, type Row} from '#lib/sheets'
-import type {Column, TableForm} from './form.ts'
+import {columnName, isUnreadableCell, type MergedRange, type Row} from '#lib/sheets'
+import type {Column, ImportTableDefinition} from './form.ts'
 import {parseStatedPeriods} from './periods.ts'
 import type {ImportAnswers} from './reading.ts'
-import {cleanCell, truncateAndMaskIds, wordKey} from './texts.ts'
+import {cleanCell, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 
 export type Heading = {
   /** The column in the sheet, from 0. */
@@ -34,14 +34,14 @@ export type Heading = {
 export type HeadingMatch = {column: Column; rank: number}
 
 /** The answer which means that a column or sheet is not imported. */
-export const ignoreAnswer = 'unread'
-export const answeredRank = -1
+export const doNotImportAnswer = 'unread'
+export const userChosenHeadingRank = -1
 /**
  * The penalty for a heading that matches a column only when extra words, such as a note in brackets, are ignored.
  * Matches are ranked by number, and the lowest rank wins.
  */
 export const qualifiedHeadingRank = 200
-export const fallbackRank = 1000
+export const fallbackHeadingRank = 1000
 /**
  * The penalty for a heading that matches a column only after a period such as '9 months' is removed from it. The lowest
  * rank wins, so any direct match is preferred.
@@ -53,7 +53,7 @@ export const periodHeadingRank = 5000
  */
 export const alternativeHeadingRank = 10
 /** A match between a heading and a column with this rank or higher is uncertain, so the user must confirm it. */
-export const vagueRank = 10_000
+export const ambiguousHeadingRank = 10_000
 
 /** Matches headings of values that belong to another time or person, such as 'former' or 'spouse', and of remarks. */
 export const unrelatedHeadingPattern = /เดิม|เก่า|ใหม่|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ|หมายเหตุ|เหตุผล|reason|remark/
@@ -67,27 +67,32 @@ const maxHeadingLength = 200
 const unnumbered = (text: string) => text.replace(/^\(?[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2})*[.)]? ?(?=\p{L})/u, '')
 const unbracketed = (text: string) => text.replace(/\([^()]*\)|（[^（）]*）|\[[^[\]]*\]| เช่น.*/g, '')
 
-export const answeredColumn = (columns: readonly Column[], answer: string | undefined) =>
+export const findColumnChosenByUser = (columns: readonly Column[], answer: string | undefined) =>
   columns.find(({field, heading}) => answer === field || answer === heading)
 
-export type HeadingReader = ReturnType<typeof headingReader>
+export type HeadingReader = ReturnType<typeof createHeadingReader>
 
-export function headingReader({name, columns, target, entries = false}: TableForm, answers: ImportAnswers) {
+export function createHeadingReader(
+  {name, columns, target, entries = false}: ImportTableDefinition,
+  answers: ImportAnswers,
+) {
   const names = columns.flatMap((column) =>
     [
       ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * alternativeHeadingRank})),
-      ...(column.fallback ?? []).map((name) => ({name, rank: fallbackRank})),
-    ].map(({name, rank}) => ({column, rank, name: typeof name === 'string' ? wordKey(name) : name})),
+      ...(column.fallback ?? []).map((name) => ({name, rank: fallbackHeadingRank})),
+    ].map(({name, rank}) => ({column, rank, name: typeof name === 'string' ? normaliseForMatching(name) : name})),
   )
   const byKey = Map.groupBy(names, (each) => each.name)
-  const vague = columns.flatMap((column) => (column.perhaps ? {column, rank: vagueRank, name: column.perhaps} : []))
+  const vague = columns.flatMap((column) =>
+    column.perhaps ? {column, rank: ambiguousHeadingRank, name: column.perhaps} : [],
+  )
   const patterns = [...names.filter((each) => typeof each.name !== 'string'), ...vague]
   const known = new Map<string, boolean>()
   const idOf = (key: string) => `column:${name}:${key}`
 
   function meaningsOf(texts: readonly string[], id: string): HeadingMatch[] {
-    const answered = answeredColumn(columns, answers[id])
-    if (answered) return [{column: answered, rank: answeredRank}]
+    const answered = findColumnChosenByUser(columns, answers[id])
+    if (answered) return [{column: answered, rank: userChosenHeadingRank}]
     const literal = literalMeanings(texts)
     if (literal.length > 0 || !target) return literal
     // Retry without the period: `ผล 9 เดือน` (9-month result) matches `ผล`. Whether it is the right period is checked
@@ -116,11 +121,16 @@ export function headingReader({name, columns, target, entries = false}: TableFor
 
     /** Whether a text names a period and nothing else, as the lower row of a heading may. */
     isPeriod: (text: string): boolean =>
-      target !== undefined && wordKey(text) !== '' && wordKey(parseStatedPeriods(text).rest) === '',
+      target !== undefined &&
+      normaliseForMatching(text) !== '' &&
+      normaliseForMatching(parseStatedPeriods(text).rest) === '',
 
     knows(text: string): boolean {
       if (!known.has(text))
-        known.set(text, text.length < maxHeadingLength && meaningsOf([cleanCell(text)], idOf(wordKey(text))).length > 0)
+        known.set(
+          text,
+          text.length < maxHeadingLength && meaningsOf([cleanCell(text)], idOf(normaliseForMatching(text))).length > 0,
+        )
       return known.get(text) ?? false
     },
 
@@ -135,11 +145,11 @@ export function headingReader({name, columns, target, entries = false}: TableFor
         const texts = grid.map((cells) => cells[at] ?? '').filter(Boolean)
         const isCovered = texts.length > 0 && rows.every(({cells}) => cleanCell(cells[at]) === '')
         const label = isCovered ? '' : truncateAndMaskIds(texts.join(' '))
-        const key = wordKey(label) || `@${columnName(at)}`
+        const key = normaliseForMatching(label) || `@${columnName(at)}`
         met.set(key, (met.get(key) ?? 0) + 1)
         const id = idOf(met.get(key) === 1 ? key : `${key}:${met.get(key)}`)
-        const isOfDay = restOfDay.test(wordKey(texts.at(-1) ?? ''))
-        const isVague = vague.length > 0 && (meaningsOf(texts, '')[0]?.rank ?? 0) >= vagueRank
+        const isOfDay = restOfDay.test(normaliseForMatching(texts.at(-1) ?? ''))
+        const isVague = vague.length > 0 && (meaningsOf(texts, '')[0]?.rank ?? 0) >= ambiguousHeadingRank
         const meanings = meaningsOf(isCovered ? [] : texts, id)
         const plainMeanings = id in answers && !isCovered ? meaningsOf(texts, '') : meanings
         return {at, label, id, isVague, meanings, plainMeanings, isCovered, isOfDay}
@@ -151,14 +161,20 @@ export function headingReader({name, columns, target, entries = false}: TableFor
 /** Lists the lookup keys for a heading, most literal first: with its group heading, then without. */
 function listHeadingKeys(texts: readonly string[]): string[] {
   const whole = texts.join('')
-  if (former.test(whole)) return [wordKey(whole)]
-  const bare = texts.map((text) => wordKey(unbracketed(unnumbered(text)))).filter(Boolean)
+  if (former.test(whole)) return [normaliseForMatching(whole)]
+  const bare = texts.map((text) => normaliseForMatching(unbracketed(unnumbered(text)))).filter(Boolean)
   const isDayOfPaper = bare[0]?.startsWith('เลขที่') && bare.at(-1) === 'วันที่'
   const named = bare.length > 1 && measure.test(bare.at(-1) ?? '') && !isDayOfPaper ? bare.slice(0, -1) : bare
   const shorter = named.map((_, from) => named.slice(from).join(''))
   const unmeasured = named.join('').replace(/\d+หลัก$|บาท$|พศ$/, '')
   // Under an unrecognised group heading, `วันที่` (date) counts as a heading by itself.
-  return [wordKey(whole), wordKey(unnumbered(whole)), ...shorter, unmeasured, bare.at(-1) === 'วันที่' ? 'วันที่' : '']
+  return [
+    normaliseForMatching(whole),
+    normaliseForMatching(unnumbered(whole)),
+    ...shorter,
+    unmeasured,
+    bare.at(-1) === 'วันที่' ? 'วันที่' : '',
+  ]
 }
 
 /**
@@ -167,7 +183,7 @@ function listHeadingKeys(texts: readonly string[]): string[] {
  */
 function buildHeadingGrid(rows: readonly Row[], merges: readonly MergedRange[]): string[][] {
   const grid = rows.map(({cells}) =>
-    cells.map((cell) => (isBadCell(cell) ? '' : cleanCell(cell).slice(0, maxHeadingLength))),
+    cells.map((cell) => (isUnreadableCell(cell) ? '' : cleanCell(cell).slice(0, maxHeadingLength))),
   )
   for (const [line, texts] of grid.entries()) {
     const own = merges.filter(({top}) => top === rows[line]?.row)

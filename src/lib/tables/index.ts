@@ -1,12 +1,12 @@
 // Finds tables in spreadsheets, matches their columns to those a module declares, and reads their rows. What is
 // ambiguous becomes a question for the user.
 
-export type {Column, ImportTarget, KnownLayout, TableForm, UnknownValueError, Vocabulary} from './form.ts'
+export type {Column, ImportTableDefinition, ImportTarget, KnownLayout, UnknownValueError, Vocabulary} from './form.ts'
 export {hasKnownLayout} from './known-layouts.ts'
-export {nearestNames} from './nearest-names.ts'
-export {findAnswerChoice, methodChoices, tableMessage} from './question-collector.ts'
+export {findSimilarNames} from './nearest-names.ts'
+export {buildImportMessage, buildTranslatedAnswerChoices, findAnswerChoice} from './question-collector.ts'
 export {readLargeTable} from './read-large-table.ts'
-export {type ParsedTable, type PlainTable, readTable} from './read-table.ts'
+export {type ImportedTableExtract, type ParsedTable, readTable} from './read-table.ts'
 export {
   type CellProblem,
   decodeRowPosition,
@@ -15,10 +15,10 @@ export {
   type ImportAnswers,
   type ImportQuestion,
   type ImportRemark,
+  type ImportRowNoteKind,
+  importRowNoteKinds,
   isExtraColumnRemark,
-  type NoteKind,
-  noteKinds,
-  openQuestions,
+  listUnansweredImportQuestions,
   type RowNote,
   type TableReadReport,
 } from './reading.ts'
@@ -30,6 +30,6 @@ export {
   periodSheetName,
   unattendedImportAnswers,
 } from './target.ts'
-export {cleanCell, isBlankOrDash, truncateAndMaskIds, wordKey} from './texts.ts'
+export {cleanCell, isBlankOrDash, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 export {joinThaiLineBreaks} from './values.ts'
 export {buildVocabulary, sortChoicesBySimilarity} from './vocabulary.ts'

@@ -1,6 +1,6 @@
 // Classifies the rows of a table as records, totals, notes, group headings and so on.
 
-import {type Cell, formatCellAsText, isBadCell, type Row} from '#lib/sheets'
+import {type Cell, formatCellAsText, isUnreadableCell, type Row} from '#lib/sheets'
 import {arabicDigits, splitTitle} from '#thai'
 import {cleanCell, hasLongNumber, isBlankOrDash, isEmptyCell} from './texts.ts'
 
@@ -8,7 +8,7 @@ import {cleanCell, hasLongNumber, isBlankOrDash, isEmptyCell} from './texts.ts'
  * The type of a table row. `between` is a group heading: a few words alone in a row, which may apply to the rows
  * beneath.
  */
-export type LineKind = 'record' | 'blank' | 'numbering' | 'total' | 'note' | 'vacant' | 'between'
+export type TableRowKind = 'record' | 'blank' | 'numbering' | 'total' | 'note' | 'vacant' | 'between'
 
 /** What is known about a table for classifying its rows. Columns are given by their indexes in the sheet. */
 export type TableRowLayout = {
@@ -44,21 +44,21 @@ export type TableRowLayout = {
   standsApart(row: Row, text: string): boolean
 }
 
-export const filledCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmptyCell(cell))
+export const listNonEmptyCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmptyCell(cell))
 
 /** Returns the typical number of filled cells in these rows, taken at the upper quartile. */
 export const typicalRowWidth = (rows: readonly Row[]): number =>
-  rows.map((row) => filledCells(row).length).sort((one, other) => other - one)[Math.floor(rows.length / 4)] ?? 0
+  rows.map((row) => listNonEmptyCells(row).length).sort((one, other) => other - one)[Math.floor(rows.length / 4)] ?? 0
 
-export const joinRowText = (row: Row): string => filledCells(row).map(cleanCell).join(' ')
+export const joinRowText = (row: Row): string => listNonEmptyCells(row).map(cleanCell).join(' ')
 
 const isFigure = (cell: Cell | undefined): boolean => /[\d๐-๙]/.test(formatCellAsText(cell))
 
-export const hasFigures = ({cells}: Row): boolean => cells.some(isFigure)
+export const hasNumericCell = ({cells}: Row): boolean => cells.some(isFigure)
 
 /** Whether a row only numbers the columns, like `(1) (2) (3)` beneath the headings. Spreadsheets turn `(1)` into -1. */
 export function isColumnNumberRow(row: Row, head: Row | undefined): boolean {
-  const cells = filledCells(row)
+  const cells = listNonEmptyCells(row)
   const isPlace = (cell: Cell, at: number) =>
     /^[([-]? ?(\d+) ?[)\].]?(?: ?=.*)?$/.exec(arabicDigits(cleanCell(cell)))?.[1] === String(at + 1)
   if (cells.length < 2 || !cells.every(isPlace)) return false
@@ -74,7 +74,7 @@ const signer = /^(?:ตำแหน่ง(?!ประเภท)|หัวหน�
 const vacant =
   /^[-–( ]*(?:ตำแหน่ง|อัตรา)? ?(?:ว่าง(?:[-–() ]|เดิม|(?:ไม่)?มีเงิน|$)|(?:อยู่ระหว่าง|รอ)(?:การ)?(?:สรรหา|บรรจุ|แต่งตั้ง))/
 const subtotal = /^รวม(?:สำนัก|ที่ทำการ|กลุ่ม|ฝ่าย|หน่วย|งบ|มิติ|ด้าน|ข้าราชการ|พนักงาน|ลูกจ้าง|บุคลากร|อัตรา|ตำแหน่ง|โครงการ|ค่า)/
-export const beginsAsNote = (row: Row): boolean => note.test(joinRowText(row))
+export const startsLikeFootnote = (row: Row): boolean => note.test(joinRowText(row))
 const hasLetters = (text: string) => /\p{L}/u.test(text)
 const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|อัตรา|ราย(?:การ)?|ตำแหน่ง/g, ''))
 
@@ -87,11 +87,11 @@ export function classifyTableRow(
   whole: readonly Cell[],
   layout: TableRowLayout,
   noted: string | null,
-): LineKind {
+): TableRowKind {
   const {cells} = row
   if (cells[0] === 'ตัวอย่าง' && !layout.keys.includes(0)) return 'note'
   if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
-  const texts = filledCells(row).map(cleanCell)
+  const texts = listNonEmptyCells(row).map(cleanCell)
   if (layout.listWidth !== null) return classifyListRow(row, texts, layout, noted)
   if (texts.every(isBlankOrDash)) return 'blank'
   if (isColumnNumberRow(row, layout.head)) return 'numbering'
@@ -129,7 +129,7 @@ function classifyLedgerRow(
   [first = '']: readonly string[],
   {money, read, keys, needed}: TableRowLayout,
   noted: string | null,
-): LineKind | null {
+): TableRowKind | null {
   const has = (at: number) => !isBlankOrDash(cleanCell(cells[at]))
   if (noted !== null && !cells.some(isFigure)) return 'note'
   if (!money.some(has)) return nothingToList.test(first) ? 'note' : null
@@ -173,7 +173,12 @@ export function isWrappedRecordLine(
  * Classifies a row when only one column is imported. Wording alone cannot distinguish a list item from a footnote, so a
  * row counts as a note only if it also has fewer filled cells than usual.
  */
-function classifyListRow(row: Row, texts: readonly string[], layout: TableRowLayout, noted: string | null): LineKind {
+function classifyListRow(
+  row: Row,
+  texts: readonly string[],
+  layout: TableRowLayout,
+  noted: string | null,
+): TableRowKind {
   if (texts.length === 0) return 'blank'
   if (texts.join() !== '1,2' && isColumnNumberRow(row, layout.head)) return 'numbering'
   const share = texts.length / (layout.listWidth || 1)
@@ -198,7 +203,7 @@ function isSignatureRow({texts, words: [first = ''], isWhole}: Sparse, noted: st
   return isWhole ? isUnderName && texts.length === 1 && !splitTitle(first) : isUnderName || signer.test(first)
 }
 
-function classifySparseRow(row: Row, sparse: Sparse, layout: TableRowLayout, noted: string | null): LineKind {
+function classifySparseRow(row: Row, sparse: Sparse, layout: TableRowLayout, noted: string | null): TableRowKind {
   const {texts, words, hasKey, isWhole} = sparse
   const [first = ''] = words
   const holds = (places: readonly number[], what: RegExp) => places.some((at) => what.test(cleanCell(row.cells[at])))
@@ -211,7 +216,7 @@ function classifySparseRow(row: Row, sparse: Sparse, layout: TableRowLayout, not
   const isOfFoot = layout.people && !isWhole && texts.length <= 5
   if (isOfFoot && texts.length > 3 && (note.test(first) || (noted !== null && !words.some(splitTitle)))) return 'note'
   if (isOfFoot && !layout.needsLines && texts.includes('คน')) return 'total'
-  if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : nobody
+  if (texts.length > 3 || row.cells.some(isUnreadableCell)) return hasKey ? 'record' : nobody
   if (note.test(first) && !(isWhole && texts.length > 1 && layout.needed.length > 1)) return 'note'
   if (noted !== null && isSignatureRow(sparse, noted)) return 'note'
   const isLine = words.length === 1 || (words.length === 2 && !isWhole && !isDescribed)

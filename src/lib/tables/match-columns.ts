@@ -1,23 +1,23 @@
 // Matches a table's columns to the declared columns: first by the user's answers, then by headings, then by values.
 import {parsePastedAddress} from '#lib'
-import {type Cell, formatCellAsText, isBadCell, isDateCell} from '#lib/sheets'
+import {type Cell, formatCellAsText, isDateCell, isUnreadableCell} from '#lib/sheets'
 import {readNationalId, readThaiDate} from '#thai'
 import type {DetectedTable} from './find-tables.ts'
-import {type Column, getColumnVocabulary, type ImportColumnKind, splitCell, type TableForm} from './form.ts'
+import {type Column, getColumnVocabulary, type ImportColumnKind, type ImportTableDefinition, splitCell} from './form.ts'
 import {
   alternativeHeadingRank,
-  answeredRank,
-  fallbackRank,
+  ambiguousHeadingRank,
+  doNotImportAnswer,
+  fallbackHeadingRank,
   type Heading,
-  ignoreAnswer,
   periodHeadingRank,
   qualifiedHeadingRank,
   unrelatedHeadingPattern,
-  vagueRank,
+  userChosenHeadingRank,
 } from './headings.ts'
-import {filledCells, isColumnNumberRow} from './lines.ts'
+import {isColumnNumberRow, listNonEmptyCells} from './lines.ts'
 import type {ImportAnswers} from './reading.ts'
-import {cleanCell, isBlankOrDash, isEmptyCell, wordKey} from './texts.ts'
+import {cleanCell, isBlankOrDash, isEmptyCell, normaliseForMatching} from './texts.ts'
 
 /** A sheet column, with the declared column that it was matched to, if any. */
 export type MatchedColumn = Heading & {
@@ -52,12 +52,16 @@ const majorityShare = 0.8
 export function readJoinedCell(cells: readonly Cell[], places: readonly number[]): Cell {
   if (places.length === 1) return cells[places[0]!] ?? null
   const parts = places.map((at) => cells[at] ?? null).filter((cell) => !isEmptyCell(cell))
-  return parts.length < 2 ? (parts[0] ?? null) : (parts.find(isBadCell) ?? parts.map(formatCellAsText).join(' '))
+  return parts.length < 2 ? (parts[0] ?? null) : (parts.find(isUnreadableCell) ?? parts.map(formatCellAsText).join(' '))
 }
 
-export function matchColumns(found: DetectedTable, {columns}: TableForm, answers: ImportAnswers): ColumnMatchResult {
+export function matchColumns(
+  found: DetectedTable,
+  {columns}: ImportTableDefinition,
+  answers: ImportAnswers,
+): ColumnMatchResult {
   const first = found.rows.slice(0, 10 * sampleSize).filter((row) => !isColumnNumberRow(row, found.head[0]))
-  const wide = first.filter((row) => filledCells(row).length > 2)
+  const wide = first.filter((row) => listNonEmptyCells(row).length > 2)
   const rows = (wide.length > 0 ? wide : first).map(({cells}) => cells)
   const sampleOf = (places: number[]) =>
     rows
@@ -69,7 +73,7 @@ export function matchColumns(found: DetectedTable, {columns}: TableForm, answers
   const all = found.headings
     .filter(({label, at}) => label !== '' || found.rows.some(({cells}) => !isEmptyCell(cells[at])))
     .map((each): MatchedColumn => ({...each, places: [each.at], sample: sampleOf([each.at]), column: null, doubts: []}))
-  const isFree = (each: MatchedColumn) => each.column === null && answers[each.id] !== ignoreAnswer
+  const isFree = (each: MatchedColumn) => each.column === null && answers[each.id] !== doNotImportAnswer
   const doubled = matchByHeadings(all.filter(isFree))
   const matched = joinSplitColumns(all, isFree, sampleOf)
   for (const each of matched)
@@ -142,12 +146,16 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
     const couldFill = (each: MatchedColumn) => {
       const rank = own.find((claim) => claim.each === each)?.rank
       if (rank !== undefined) return rank < rivalsBelow(lowest, column)
-      return lowest !== answeredRank && each.meanings.length === 0 && column.rivals?.test(wordKey(each.label))
+      return (
+        lowest !== userChosenHeadingRank &&
+        each.meanings.length === 0 &&
+        column.rivals?.test(normaliseForMatching(each.label))
+      )
     }
     const rivals = free.filter((each) => best.includes(each) || (couldFill(each) && hasValuesFor(each, column)))
-    if (rivals.length === 1 && lowest < vagueRank) rivals[0]!.column = column
+    if (rivals.length === 1 && lowest < ambiguousHeadingRank) rivals[0]!.column = column
     else for (const each of rivals) each.doubts.push(column)
-    if (rivals.length > 1 && lowest < vagueRank) for (const each of rivals) each.rivalFor = column
+    if (rivals.length > 1 && lowest < ambiguousHeadingRank) for (const each of rivals) each.rivalFor = column
     if (best.length > 1 && lowest < alternativeHeadingRank) doubled.push(best[1]!)
   }
   return doubled
@@ -159,10 +167,10 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
  * columns are the exception, because nobody would notice amounts taken from the wrong column.
  */
 function rivalsBelow(lowest: number, {kind}: Column): number {
-  if (lowest === answeredRank || (lowest < alternativeHeadingRank && kind !== 'money')) return lowest
-  if (lowest >= periodHeadingRank) return vagueRank
-  if (lowest >= fallbackRank) return periodHeadingRank
-  return lowest < qualifiedHeadingRank && kind !== 'money' ? qualifiedHeadingRank : fallbackRank
+  if (lowest === userChosenHeadingRank || (lowest < alternativeHeadingRank && kind !== 'money')) return lowest
+  if (lowest >= periodHeadingRank) return ambiguousHeadingRank
+  if (lowest >= fallbackHeadingRank) return periodHeadingRank
+  return lowest < qualifiedHeadingRank && kind !== 'money' ? qualifiedHeadingRank : fallbackHeadingRank
 }
 
 const hasValuesFor = (each: MatchedColumn, column: Column): boolean =>

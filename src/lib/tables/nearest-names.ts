@@ -7,7 +7,7 @@ const maxOffered = 3
 const maxDifference = 0.35
 
 /** At most three names, nearest first: those that contain the text, then those that differ in few letters. */
-export function nearestNames(text: string, names: readonly string[]): string[] {
+export function findSimilarNames(text: string, names: readonly string[]): string[] {
   if (text.length === 0 || text.length > maxTextLength) return []
   return names
     .map((name) => ({name, difference: difference(text, name)}))

@@ -7,7 +7,7 @@ const fractions: Record<string, string> = {'½': '5', '1/2': '5', ครึ่�
  * Creates a parser for numbers with an optional `unit`. It returns plain digits, or the unparsed text for field
  * validation to reject.
  */
-export function numberReader(unit = '%'): (text: string) => string {
+export function createNumberCellParser(unit = '%'): (text: string) => string {
   const decimal = new RegExp(`^(?:ร้อยละ ?)?(-?[\\d,]*\\.?\\d+) ?(?:%|${unit})?$`)
   // A bare 1/2 is not read as a half, because offices also write it to mean 'one occasion, lasting two days'.
   const mixed = new RegExp(`^(?!1/2$)(\\d*) ?(${unit})? ?([½¼¾]|ครึ่ง|(?<!\\d)1/2) ?(?:${unit})?$`)

@@ -1,14 +1,14 @@
 // Selects the tables of a workbook to import together, and reports how each sheet and column was treated.
 import {columnName, type Sheet} from '#lib/sheets'
 import {type DetectedTable, findTables} from './find-tables.ts'
-import {type Column, getColumnVocabulary, type TableForm} from './form.ts'
-import {headingReader, ignoreAnswer} from './headings.ts'
-import {withKnownLayout} from './known-layouts.ts'
+import {type Column, getColumnVocabulary, type ImportTableDefinition} from './form.ts'
+import {createHeadingReader, doNotImportAnswer} from './headings.ts'
+import {applyKnownLayout} from './known-layouts.ts'
 import {type ColumnMatchResult, couldMatchColumn, type MatchedColumn, matchColumns} from './match-columns.ts'
-import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
 import {type CellProblem, encodeRowPosition} from './reading.ts'
 import {collectTableRecords, findColumnValuesInLine} from './records.ts'
-import {isForTarget, withTargetColumns} from './target.ts'
+import {confirmTableMatchesImportTarget, selectColumnsForImportTarget} from './target.ts'
 import {cleanCell, truncateAndMaskIds} from './texts.ts'
 
 export type SelectedTable = DetectedTable &
@@ -27,14 +27,14 @@ export type SelectedTable = DetectedTable &
  */
 export function selectImportTables(
   sheets: readonly Sheet[],
-  form: TableForm,
+  form: ImportTableDefinition,
   asking: QuestionCollector,
   fileName = '',
 ) {
   const needed = form.columns.filter((column) => column.needed)
-  const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
+  const found = findTables(sheets, createHeadingReader(form, asking.answers), Math.min(2, needed.length))
   const all = found.map((each): SelectedTable => {
-    const table = withTargetColumns(withKnownLayout(each, form, asking), form, asking)
+    const table = selectColumnsForImportTarget(applyKnownLayout(each, form, asking), form, asking)
     const matching = matchColumns(table, form, asking.answers)
     const missing = needed.filter(({field}) => !matching.given.has(field))
     return {...table, ...matching, records: [], leftOut: [], sheetAt: 0, whole: new Map(), missing}
@@ -43,7 +43,7 @@ export function selectImportTables(
   const likely = all.filter(({missing}) => missing.length <= Math.max(fewest, needed.length / 3))
   const isSeveral = likely.some(({sheet}) => sheet !== likely[0]?.sheet)
   const chosen = likely.filter((part) => !isSeveral || isWanted(part, asking))
-  const ofOtherTargets = chosen.filter((part) => !isForTarget(part, form, asking, fileName))
+  const ofOtherTargets = chosen.filter((part) => !confirmTableMatchesImportTarget(part, form, asking, fileName))
   const wanted = chosen.filter((part) => !ofOtherTargets.includes(part))
   for (const part of wanted) {
     Object.assign(part, collectTableRecords(part, form, asking))
@@ -64,14 +64,14 @@ export function selectImportTables(
 function isWanted({sheet: {name}, rows}: SelectedTable, asking: QuestionCollector): boolean {
   const question = {
     id: `sheet:${name}`,
-    asks: tableMessage('ask.sheet', {name}),
-    choices: () => methodChoices('read', ignoreAnswer),
+    asks: buildImportMessage('ask.sheet', {name}),
+    choices: () => buildTranslatedAnswerChoices('read', doNotImportAnswer),
   }
   return asking.ask(question, rows.length, 'read') === 'read'
 }
 
 function canOmitColumn({matched}: SelectedTable, column: Column, {answers}: QuestionCollector): boolean {
-  const free = matched.filter((each) => each.column === null && answers[each.id] !== ignoreAnswer)
+  const free = matched.filter((each) => each.column === null && answers[each.id] !== doNotImportAnswer)
   return (
     column.dispensable === true && !free.some((each) => each.doubts.includes(column) || couldMatchColumn(each, column))
   )
@@ -94,7 +94,7 @@ function isSuppliedByContext(part: SelectedTable, column: Column, asking: Questi
   const table = truncateAndMaskIds([part.sheet.name, part.titles.at(-1)].filter(Boolean).join(' · ')) || '1'
   const question = {
     id: `whole:${column.field}:${part.sheet.name}:${part.head[0]?.row ?? 0}`,
-    asks: tableMessage('ask.whole', {column: column.heading, table}),
+    asks: buildImportMessage('ask.whole', {column: column.heading, table}),
     column: column.heading,
     choices: () => labels.all,
   }
@@ -102,7 +102,7 @@ function isSuppliedByContext(part: SelectedTable, column: Column, asking: Questi
   if (value === null) return rows < part.records.length
   part.whole.set(column.field, value)
   if (value === read)
-    asking.remark(tableMessage('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+    asking.remark(buildImportMessage('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
   return true
 }
 
@@ -112,7 +112,7 @@ function isSuppliedByContext(part: SelectedTable, column: Column, asking: Questi
  */
 function applyTitles(
   {titles, sheet, given: input, records, matched}: SelectedTable,
-  {columns}: TableForm,
+  {columns}: ImportTableDefinition,
   asking: QuestionCollector,
 ): void {
   for (const column of columns.filter(({field, needed}) => !needed && !input.has(field))) {
@@ -121,12 +121,14 @@ function applyTitles(
     )
     if (word === undefined || other !== undefined) continue
     for (const record of records) record.carried = {[column.field]: word, ...record.carried}
-    asking.remark(tableMessage('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+    asking.remark(buildImportMessage('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
   }
   const measure = /(?:หน่วย\S*|\()[ :]*((?:พัน|หมื่น|แสน|ล้าน)บาท)/.exec(titles.join(' '))?.[1]
   for (const each of measure ? matched : []) {
     if (each.column?.kind !== 'money' || /\(บาท/.test(each.label)) continue
-    asking.remark(tableMessage('remark.notBaht', {name: each.label, measure: measure ?? ''}), {column: each.label})
+    asking.remark(buildImportMessage('remark.notBaht', {name: each.label, measure: measure ?? ''}), {
+      column: each.label,
+    })
     each.column = null
   }
 }
@@ -135,7 +137,12 @@ function applyTitles(
 const rivalNames = (part: SelectedTable | undefined, column: Column): string =>
   (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
 
-function reportColumn(part: SelectedTable, each: MatchedColumn, {columns}: TableForm, asking: QuestionCollector): void {
+function reportColumn(
+  part: SelectedTable,
+  each: MatchedColumn,
+  {columns}: ImportTableDefinition,
+  asking: QuestionCollector,
+): void {
   const {id, label, column, otherTarget} = each
   const name = label || columnName(each.at)
   const lacking = part.missing.filter((lacked) => rivalNames(part, lacked) === '')
@@ -144,8 +151,8 @@ function reportColumn(part: SelectedTable, each: MatchedColumn, {columns}: Table
   const question = {
     id,
     asks: rivalFor
-      ? tableMessage('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
-      : tableMessage(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
+      ? buildImportMessage('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
+      : buildImportMessage(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
     column: name,
     samples: [...new Set(each.sample.map((cell) => truncateAndMaskIds(cleanCell(cell), 60)))].slice(0, 3),
     // Decide whether to remember the user's choice for later files. It is not remembered for a column without a
@@ -154,20 +161,24 @@ function reportColumn(part: SelectedTable, each: MatchedColumn, {columns}: Table
     ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
-      ...methodChoices(ignoreAnswer),
+      ...buildTranslatedAnswerChoices(doNotImportAnswer),
     ],
   }
-  asking.ask(question, part.records.length, column?.field ?? (doubts.length > 0 ? null : ignoreAnswer))
+  asking.ask(question, part.records.length, column?.field ?? (doubts.length > 0 ? null : doNotImportAnswer))
   const where = {row: encodeRowPosition(part.sheetAt, part.head[0]?.row ?? 1), column: name}
-  if (column && otherTarget) asking.remark(tableMessage('remark.otherTarget', otherTarget), where)
-  if (column && each.byValues) asking.remark(tableMessage('remark.byValues', {name, column: column.heading}), where)
+  if (column && otherTarget) asking.remark(buildImportMessage('remark.otherTarget', otherTarget), where)
+  if (column && each.byValues)
+    asking.remark(buildImportMessage('remark.byValues', {name, column: column.heading}), where)
   if (column && part.sheet.hiddenColumns?.includes(each.at))
-    asking.remark(tableMessage('remark.hiddenColumn', {name}), where)
+    asking.remark(buildImportMessage('remark.hiddenColumn', {name}), where)
   // An unresolved required column is already reported as an error.
   if (column || rivalFor?.needed) return
-  if (asking.answers[id] === ignoreAnswer) asking.remark(tableMessage('remark.unreadColumn', {name}), where)
+  if (asking.answers[id] === doNotImportAnswer) asking.remark(buildImportMessage('remark.unreadColumn', {name}), where)
   else if (rivalFor)
-    asking.remark(tableMessage('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)
+    asking.remark(
+      buildImportMessage('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}),
+      where,
+    )
   else asking.remark({key: `workbook.heading.${label ? 'extra' : 'nameless'}`, values: {name}}, where)
 }
 
@@ -177,7 +188,7 @@ function reportUnread(
   all: readonly SelectedTable[],
   parts: readonly SelectedTable[],
   ofOtherTargets: readonly SelectedTable[],
-  form: TableForm,
+  form: ImportTableDefinition,
   asking: QuestionCollector,
 ): void {
   for (const part of all.filter(
@@ -186,15 +197,15 @@ function reportUnread(
     const {sheet, missing, doubled, head} = part
     const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
     const values = {name: sheet.name, row: head[0]?.row ?? 1, columns}
-    asking.remark(tableMessage(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
+    asking.remark(buildImportMessage(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
   }
   const isWide = ({rows}: Sheet) =>
     rows.filter(({cells}) => cells.filter((cell) => cell !== null).length >= Math.min(4, form.columns.length)).length >
     1
   for (const sheet of sheets) {
-    if (sheet.hidden) asking.remark(tableMessage('remark.hiddenSheet', {name: sheet.name}))
+    if (sheet.hidden) asking.remark(buildImportMessage('remark.hiddenSheet', {name: sheet.name}))
     else if (!all.some((part) => part.sheet === sheet) && isWide(sheet))
-      asking.remark(tableMessage('remark.otherSheet', {name: sheet.name}))
+      asking.remark(buildImportMessage('remark.otherSheet', {name: sheet.name}))
   }
 }
 

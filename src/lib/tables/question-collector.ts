@@ -13,12 +13,12 @@ export type QuestionCollector = ReturnType<typeof createQuestionCollector>
 const maxValueQuestions = 50
 const maxTrackedValues = 500
 
-export const tableMessage = (key: string, values?: Message['values']): Message =>
+export const buildImportMessage = (key: string, values?: Message['values']): Message =>
   values ? {key: `table.${key}`, values} : {key: `table.${key}`}
 
 /** Builds answer choices whose labels are the messages `table.way.<value>`. */
-export const methodChoices = (...values: string[]): ImportAnswerChoice[] =>
-  values.map((value) => ({value, label: tableMessage(`way.${value}`)}))
+export const buildTranslatedAnswerChoices = (...values: string[]): ImportAnswerChoice[] =>
+  values.map((value) => ({value, label: buildImportMessage(`way.${value}`)}))
 
 export const findAnswerChoice = (
   choices: readonly ImportAnswerChoice[],
@@ -66,10 +66,10 @@ export function createQuestionCollector(answers: ImportAnswers) {
       for (const {value, column = '', answer, choices, rows} of all) {
         const label = choices.find((choice) => choice.value === answer)?.label
         if (value !== undefined && typeof label === 'string')
-          remark(tableMessage('remark.answered', {value, label, count: rows}), {column})
+          remark(buildImportMessage('remark.answered', {value, label, count: rows}), {column})
       }
       const open = all.filter(isOpenValueQuestion).sort((one, other) => other.rows - one.rows)
-      if (open.length > maxValueQuestions) remark(tableMessage('remark.moreWords', {count: maxValueQuestions}))
+      if (open.length > maxValueQuestions) remark(buildImportMessage('remark.moreWords', {count: maxValueQuestions}))
       return {
         questions: [...all.filter((each) => !isOpenValueQuestion(each)), ...open.slice(0, maxValueQuestions)],
         remarks: [...remarks.values()],

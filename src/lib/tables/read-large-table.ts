@@ -1,18 +1,26 @@
 // Reads a table that is too large to keep in memory. Its columns are matched on a sample of each sheet, and its rows
 // are then read one at a time.
-import {type Cell, isDateCell, type PackedRows, type Row, rowsBetween, type Sheet, tooManyRows} from '#lib/sheets'
+import {
+  type Cell,
+  isDateCell,
+  iterateRowsBetween,
+  type PackedRows,
+  type Row,
+  type Sheet,
+  tooManyRowsRefusal,
+} from '#lib/sheets'
 import type {Day} from '#thai'
 import {mayBeHeadings} from './find-tables.ts'
-import type {TableForm} from './form.ts'
-import {type HeadingReader, headingReader} from './headings.ts'
-import {filledCells} from './lines.ts'
+import type {ImportTableDefinition} from './form.ts'
+import {createHeadingReader, type HeadingReader} from './headings.ts'
+import {listNonEmptyCells} from './lines.ts'
 import {readJoinedCell} from './match-columns.ts'
 import {type SelectedTable, selectImportTables} from './parts.ts'
 import {createQuestionCollector} from './question-collector.ts'
 import {createRowWarningTracker, resolveTableDateFormats} from './read-table.ts'
 import {encodeRowPosition, type ImportAnswers, type TableReadReport} from './reading.ts'
 import {iterateTableRecords} from './records.ts'
-import {rowReader, type TableRow} from './rows.ts'
+import {createImportRowParser, type TableRow} from './rows.ts'
 
 const end = Number.POSITIVE_INFINITY
 
@@ -23,16 +31,17 @@ const end = Number.POSITIVE_INFINITY
  */
 export function readLargeTable<F extends string>(
   workbook: readonly Sheet[],
-  declared: TableForm<F>,
+  declared: ImportTableDefinition<F>,
   {answers = {}, today}: {answers?: ImportAnswers; today: Day},
   take: (row: TableRow<F>) => void,
 ): TableReadReport {
-  const form = declared as TableForm
+  const form = declared as ImportTableDefinition
   const questions = createQuestionCollector(answers)
-  const reader = headingReader(form, answers)
+  const reader = createHeadingReader(form, answers)
   const outlines = workbook.map((sheet) => sampleSheet(sheet, reader))
   const {parts, sheets, problems} = selectImportTables(outlines, form, questions)
-  const rowsOf = (part: SelectedTable) => rowsBetween(workbook[outlines.indexOf(part.sheet)]!, ...findRowBounds(part))
+  const rowsOf = (part: SelectedTable) =>
+    iterateRowsBetween(workbook[outlines.indexOf(part.sheet)]!, ...findRowBounds(part))
   const days = resolveTableDateFormats(parts, today, questions, (part, places) =>
     collectColumnCells(rowsOf(part), places),
   )
@@ -40,12 +49,12 @@ export function readLargeTable<F extends string>(
   const {maxRows = end} = form
   let count = 0
   for (const [at, part] of parts.entries()) {
-    const read = rowReader(part, form.columns, days[at]!, questions)
+    const read = createImportRowParser(part, form.columns, days[at]!, questions)
     const records = iterateTableRecords(part, rowsOf(part), form, questions, (left) =>
       marks.add(left.kind, part, left.row),
     )
     for (const record of records) {
-      if (++count > maxRows) throw tooManyRows(maxRows)
+      if (++count > maxRows) throw tooManyRowsRefusal(maxRows)
       marks.addRecord(part, record)
       const row = read(record)
       if (row) take(row)
@@ -68,7 +77,7 @@ function sampleSheet(sheet: Sheet, reader: HeadingReader): Sheet {
   const met = new Set<string>()
   let wanted = sampledRowCounts.first
   const matters = ({hasWords}: PackedRows) => hasWords || wanted > 0
-  for (const row of rowsBetween(sheet, rows.at(-1)?.row ?? 0, end, matters)) {
+  for (const row of iterateRowsBetween(sheet, rows.at(-1)?.row ?? 0, end, matters)) {
     if (mayBeHeadings(row, reader)) {
       const text = JSON.stringify(row.cells)
       wanted = Math.max(wanted, 1 + (met.has(text) ? sampledRowCounts.again : sampledRowCounts.first))
@@ -86,7 +95,7 @@ function sampleSheet(sheet: Sheet, reader: HeadingReader): Sheet {
 function findRowBounds({sheet, head, rows}: SelectedTable): [number, number] {
   const after = head.at(-1)?.row ?? (rows[0]?.row ?? 1) - 1
   const last = rows.at(-1)?.row ?? after
-  return [after, sheet.rows.find((row) => row.row > last && filledCells(row).length > 1)?.row ?? end]
+  return [after, sheet.rows.find((row) => row.row > last && listNonEmptyCells(row).length > 1)?.row ?? end]
 }
 
 /** Collects all cells of the given date columns. Dates repeat often, so equal cells share one object to save memory. */

@@ -1,28 +1,28 @@
 // The entry point for importing tables: finds them in a workbook, matches their columns and parses their rows.
 
-import {type Cell, formatCellAsText, type Sheet, tooManyRows} from '#lib/sheets'
+import {type Cell, formatCellAsText, type Sheet, tooManyRowsRefusal} from '#lib/sheets'
 import {type Day, readThaiDate} from '#thai'
 import {collectDateOrderEvidence, inferDateOrder, resolveDateFormats} from './day-forms.ts'
-import {getColumnVocabulary, type TableForm} from './form.ts'
+import {getColumnVocabulary, type ImportTableDefinition} from './form.ts'
 import {readJoinedCell} from './match-columns.ts'
 import {type SelectedTable, selectImportTables} from './parts.ts'
-import {createQuestionCollector, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {buildImportMessage, createQuestionCollector, type QuestionCollector} from './question-collector.ts'
 import {encodeRowPosition, formatRowPositions, type ImportAnswers, type TableReadReport} from './reading.ts'
 import type {TableRecord} from './records.ts'
-import {resolveDuplicateRows, rowReader, type TableRow} from './rows.ts'
+import {createImportRowParser, resolveDuplicateRows, type TableRow} from './rows.ts'
 
 export type ParsedTable<F extends string = string> = {
   reading: TableReadReport
   rows: TableRow<F>[]
   /** Extracts the given rows as a self-contained table, which parses identically without the rest of the file. */
-  plain(places: Iterable<number>): PlainTable
+  plain(places: Iterable<number>): ImportedTableExtract
 }
 
 /**
  * A self-contained extract of an imported table. `columns` has the declared heading for each of `headings`, or null if
  * unmatched. `cells` is keyed by row position.
  */
-export type PlainTable = {
+export type ImportedTableExtract = {
   sheets: string[]
   headings: string[]
   columns: (string | null)[]
@@ -35,21 +35,21 @@ export type PlainTable = {
  */
 export function readTable<F extends string>(
   workbook: readonly Sheet[],
-  declared: TableForm<F>,
+  declared: ImportTableDefinition<F>,
   {answers = {}, today, fileName = ''}: {answers?: ImportAnswers; today: Day; fileName?: string},
 ): ParsedTable<F> {
-  const form = declared as TableForm
+  const form = declared as ImportTableDefinition
   const questions = createQuestionCollector(answers)
   const {parts, sheets, problems} = selectImportTables(workbook, form, questions, fileName)
   const {maxRows = Number.POSITIVE_INFINITY} = form
-  if (parts.reduce((sum, {records}) => sum + records.length, 0) > maxRows) throw tooManyRows(maxRows)
+  if (parts.reduce((sum, {records}) => sum + records.length, 0) > maxRows) throw tooManyRowsRefusal(maxRows)
   const days = resolveTableDateFormats(parts, today, questions, ({records}, columns) =>
     columns.map((places) => records.map(({cells}) => readJoinedCell(cells, places))),
   )
   const marks = createRowWarningTracker()
   let rows: TableRow[] = []
   for (const [at, part] of parts.entries()) {
-    const read = rowReader(part, form.columns, days[at]!, questions)
+    const read = createImportRowParser(part, form.columns, days[at]!, questions)
     for (const {kind, row} of part.leftOut) marks.add(kind, part, row)
     for (const record of part.records) {
       marks.addRecord(part, record)
@@ -124,11 +124,11 @@ export function createRowWarningTracker() {
     answered: (place: number) => answered.push(place),
     tell(sheets: readonly string[], questions: QuestionCollector): void {
       if (sheets.length > 1)
-        questions.remark(tableMessage('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
+        questions.remark(buildImportMessage('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
       for (const [kind, places] of [...byKind, ...Object.entries({hidden, struck, answered})])
         if (places.length > 0)
           questions.remark(
-            tableMessage(`rows.${kind}`, {count: places.length, rows: formatRowPositions(places, sheets)}),
+            buildImportMessage(`rows.${kind}`, {count: places.length, rows: formatRowPositions(places, sheets)}),
             {
               row: places[0]!,
             },
@@ -141,7 +141,12 @@ export function createRowWarningTracker() {
  * Builds a self-contained extract of the wanted rows. Dates are written out and values from group headings filled in,
  * because their context is not part of the extract.
  */
-function plainTable(parts: readonly SelectedTable[], form: TableForm, rows: readonly TableRow[], wanted: Set<number>) {
+function plainTable(
+  parts: readonly SelectedTable[],
+  form: ImportTableDefinition,
+  rows: readonly TableRow[],
+  wanted: Set<number>,
+) {
   const byPlace = new Map(rows.filter(({place}) => wanted.has(place)).map((row) => [row.place, row]))
   const columns = new Map<string, {heading: string; column: string | null}>()
   const cells = new Map<number, Map<string, Cell>>()

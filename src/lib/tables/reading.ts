@@ -42,8 +42,8 @@ export const isExtraColumnRemark = ({problem}: ImportRemark): boolean => problem
  * with other values, and `skipped` has another reason.
  * Imported rows: `outside` has a name that is kept as plain text, and `noted` has something else to check.
  */
-export const noteKinds = ['unmatched', 'outside', 'skipped', 'differs', 'noted', 'known'] as const
-export type NoteKind = (typeof noteKinds)[number]
+export const importRowNoteKinds = ['unmatched', 'outside', 'skipped', 'differs', 'noted', 'known'] as const
+export type ImportRowNoteKind = (typeof importRowNoteKinds)[number]
 
 export type RowNote = {place: number; name: string; message?: Message | Message[] | undefined}
 
@@ -59,12 +59,12 @@ export type TableReadReport = {
    * The notes from comparing the rows with the stored records. `count` is the total of each type, and `rows` lists the
    * first few.
    */
-  notes?: Partial<Record<NoteKind, {count: number; rows: RowNote[]}>>
+  notes?: Partial<Record<ImportRowNoteKind, {count: number; rows: RowNote[]}>>
   /** The result of the preview, if there was one: how many rows would be imported, or why none would. */
   trial?: {taken: number | null; problems: Message[]}
 }
 
-export const openQuestions = ({questions}: Pick<TableReadReport, 'questions'>): ImportQuestion[] =>
+export const listUnansweredImportQuestions = ({questions}: Pick<TableReadReport, 'questions'>): ImportQuestion[] =>
   questions.filter(({answer}) => answer === null)
 
 /**

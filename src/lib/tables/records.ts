@@ -2,20 +2,20 @@
 
 import {type Cell, formatCellAsText, type MergedRange, type Row} from '#lib/sheets'
 import {type DetectedTable, isSameRow} from './find-tables.ts'
-import {type Column, getColumnVocabulary, type TableForm} from './form.ts'
+import {type Column, getColumnVocabulary, type ImportTableDefinition} from './form.ts'
 import {
-  beginsAsNote,
   classifyTableRow,
-  hasFigures,
+  hasNumericCell,
   isWrappedRecordLine,
   joinRowText,
-  type LineKind,
   mayContinueRecord,
+  startsLikeFootnote,
+  type TableRowKind,
   type TableRowLayout,
   typicalRowWidth,
 } from './lines.ts'
 import type {MatchedColumn} from './match-columns.ts'
-import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
 import {cleanCell, isBlankOrDash, isEmptyCell, truncateAndMaskIds} from './texts.ts'
 
 /** The values inherited from group headings above a record, by field. */
@@ -27,7 +27,7 @@ type InheritedValues = Readonly<Record<string, string>>
  */
 export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: InheritedValues}
 
-export type SkippedTableRow = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings' | 'continued'; row: number}
+export type SkippedTableRow = {kind: Exclude<TableRowKind, 'record' | 'blank'> | 'headings' | 'continued'; row: number}
 
 const ditto = /^\s*(?:-?\s?(?:["“”„〃″](?: *["“”])?|''|’’|,,)\s?-?|-do-|ditto|เช่นเดียวกัน|ตามข้างต้น|เหมือนข้างบน)\s*$/i
 
@@ -35,7 +35,7 @@ export const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell
 
 type Table = DetectedTable & {matched: readonly MatchedColumn[]}
 
-export function collectTableRecords(table: Table, form: TableForm, asking: QuestionCollector) {
+export function collectTableRecords(table: Table, form: ImportTableDefinition, asking: QuestionCollector) {
   const leftOut: SkippedTableRow[] = []
   return {records: [...iterateTableRecords(table, table.rows, form, asking, (left) => leftOut.push(left))], leftOut}
 }
@@ -47,7 +47,7 @@ export function collectTableRecords(table: Table, form: TableForm, asking: Quest
 export function* iterateTableRecords(
   found: Table,
   rows: Iterable<Row>,
-  form: TableForm,
+  form: ImportTableDefinition,
   asking: QuestionCollector,
   leaveOut: (left: SkippedTableRow) => void,
 ): Generator<TableRecord, undefined> {
@@ -77,7 +77,7 @@ export function* iterateTableRecords(
       endsIn = row.row
       continue
     }
-    const kind: LineKind | 'headings' = head.some((each) => isSameRow(each, row))
+    const kind: TableRowKind | 'headings' = head.some((each) => isSameRow(each, row))
       ? 'headings'
       : isFurther
         ? 'record'
@@ -111,8 +111,10 @@ function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, lay
       !isEmptyCell(cells[at]) &&
       typeof getColumnVocabulary(column)?.read(cleanCell(cells[at]), '') === 'string',
   )
-  const isComplete = hasFigures(row) && layout.needed.every((at) => !isEmptyCell(cells[at]))
-  return hasKnownWord || (isComplete && !beginsAsNote(row) && classifyTableRow(row, cells, layout, null) !== 'total')
+  const isComplete = hasNumericCell(row) && layout.needed.every((at) => !isEmptyCell(cells[at]))
+  return (
+    hasKnownWord || (isComplete && !startsLikeFootnote(row) && classifyTableRow(row, cells, layout, null) !== 'total')
+  )
 }
 
 const fillKeys = (cells: readonly Cell[], above: readonly Cell[], {keys}: TableRowLayout): Cell[] =>
@@ -122,8 +124,8 @@ const fillKeys = (cells: readonly Cell[], above: readonly Cell[], {keys}: TableR
   )
 
 function continues(record: TableRecord, row: Row, asking: QuestionCollector): boolean {
-  const asks = tableMessage('ask.continued', {example: truncateAndMaskIds(joinRowText(row)), row: row.row})
-  const answer = asking.ask({id: 'continued', asks, choices: () => methodChoices('joined', 'apart')})
+  const asks = buildImportMessage('ask.continued', {example: truncateAndMaskIds(joinRowText(row)), row: row.row})
+  const answer = asking.ask({id: 'continued', asks, choices: () => buildTranslatedAnswerChoices('joined', 'apart')})
   const places = [...row.cells.keys()].filter((at) => !isEmptyCell(row.cells[at]))
   if (answer === null) record.waits = [...(record.waits ?? []), ...places]
   if (answer === 'joined') record.cells = joinedCells(record.cells, row.cells)
@@ -141,7 +143,7 @@ const joinedCells = (upper: readonly Cell[], lower: readonly Cell[]): Cell[] =>
  * is then an unrecognised part of the headings.
  */
 function listHeadingRows({head, rows: [first]}: DetectedTable, {money}: TableRowLayout): readonly Row[] {
-  const isRest = first && !hasFigures(first) && money.some((at) => /^[(\p{L}]/u.test(cleanCell(first.cells[at])))
+  const isRest = first && !hasNumericCell(first) && money.some((at) => /^[(\p{L}]/u.test(cleanCell(first.cells[at])))
   return isRest ? [...head, first] : head
 }
 
@@ -150,7 +152,7 @@ const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly 
 
 function buildRowLayout(
   {head, sheet, titles, rows, matched}: Table,
-  {columns, people, entries}: TableForm,
+  {columns, people, entries}: ImportTableDefinition,
 ): TableRowLayout {
   const placesOf = (wanted: (column: Column) => unknown) =>
     matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))

@@ -4,11 +4,11 @@ import type {ColumnDateFormat} from './days.ts'
 import {type Column, splitCell, type UnknownValueError} from './form.ts'
 import {readJoinedCell} from './match-columns.ts'
 import type {SelectedTable} from './parts.ts'
-import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
 import {type CellProblem, encodeRowPosition, formatRowPositions} from './reading.ts'
 import type {TableRecord} from './records.ts'
 import {cleanCell, isBlankOrDash, isEmptyCell} from './texts.ts'
-import {valueReader} from './values.ts'
+import {createCellValueParser} from './values.ts'
 
 export type TableRow<F extends string = string> = {
   /** The row's position in the workbook. `decodeRowPosition` turns it into a sheet and row number. */
@@ -31,7 +31,7 @@ const none: readonly CellProblem[] = []
  * Creates a parser for a table's records, which must be passed in order. It returns null for a record that is to be
  * skipped.
  */
-export function rowReader(
+export function createImportRowParser(
   part: SelectedTable,
   columns: readonly Column[],
   days: ReadonlyMap<string, ColumnDateFormat>,
@@ -39,7 +39,7 @@ export function rowReader(
 ) {
   const readers = columns
     .filter(({gives, field}) => !gives || part.given.has(field))
-    .map((column) => ({column, read: valueReader(column, days.get(column.field), asking)}))
+    .map((column) => ({column, read: createCellValueParser(column, days.get(column.field), asking)}))
   // Copies of one template object use far less memory than objects built field by field.
   const blank = Object.fromEntries(part.matched.flatMap(({column}) => (column ? [[column.field, '']] : [])))
   const writtenOf = cellsByField(part, columns, blank, asking)
@@ -66,7 +66,10 @@ export function rowReader(
     }
     for (const {column, at} of record.waits ? part.matched : [])
       if (column && record.waits?.includes(at))
-        refuse(row, column, {problem: tableMessage('problem.mayContinue'), hint: tableMessage('problem.answerFirst')})
+        refuse(row, column, {
+          problem: buildImportMessage('problem.mayContinue'),
+          hint: buildImportMessage('problem.answerFirst'),
+        })
     return row
   }
 }
@@ -90,8 +93,8 @@ function cellsByField(
   const above: Record<string, Cell> = {}
   function fromAbove({field, heading: column}: Column): Cell {
     if (above[field] === undefined || whole.has(field)) return null
-    const question = {id: `above:${field}`, asks: tableMessage('ask.above', {column}), column}
-    return asking.ask({...question, choices: () => methodChoices('asAbove', 'notAbove')}) === 'asAbove'
+    const question = {id: `above:${field}`, asks: buildImportMessage('ask.above', {column}), column}
+    return asking.ask({...question, choices: () => buildTranslatedAnswerChoices('asAbove', 'notAbove')}) === 'asAbove'
       ? above[field]
       : null
   }
@@ -137,9 +140,9 @@ export function resolveDuplicateRows(
   const places = repeated.flat().map(({place}) => place)
   const question = {
     id: `repeated:${column.field}`,
-    asks: tableMessage('ask.repeated', {count: repeated.length, rows: formatRowPositions(places, sheets)}),
+    asks: buildImportMessage('ask.repeated', {count: repeated.length, rows: formatRowPositions(places, sheets)}),
     column: column.heading,
-    choices: () => methodChoices('firstRow', 'lastRow', 'noRow'),
+    choices: () => buildTranslatedAnswerChoices('firstRow', 'lastRow', 'noRow'),
   }
   const answer = asking.ask(question, places.length)
   if (answer === 'firstRow') return repeated.flatMap((same) => same.slice(1))

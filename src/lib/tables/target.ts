@@ -1,12 +1,18 @@
 // Checks the year, period and agency named in a table against the import's target.
 import {addDays, addMonths, type Day, fiscalYearOf, formatMonth, monthOf, yearOf} from '#thai'
 import type {DetectedTable} from './find-tables.ts'
-import type {ImportTarget, TableForm} from './form.ts'
-import {answeredColumn, answeredRank, type Heading, ignoreAnswer, vagueRank} from './headings.ts'
+import type {ImportTableDefinition, ImportTarget} from './form.ts'
+import {
+  ambiguousHeadingRank,
+  doNotImportAnswer,
+  findColumnChosenByUser,
+  type Heading,
+  userChosenHeadingRank,
+} from './headings.ts'
 import {type Month, parseStatedPeriods, type StatedPeriods} from './periods.ts'
-import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
 import type {ImportAnswers, ImportRemark} from './reading.ts'
-import {cleanCell, truncateAndMaskIds, wordKey} from './texts.ts'
+import {cleanCell, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 
 /**
  * Preset answers for imports through the API, where no user can be asked. If a table names a different year, period or
@@ -82,7 +88,7 @@ export function buildAuditImportTarget(fiscalYear: number, name = ''): ImportTar
  * longer counts: เกษตรและสหกรณ์จังหวัด is not สหกรณ์จังหวัด.
  */
 function agencyMatches(text: string, {own, others}: NonNullable<ImportTarget['agency']>): boolean[] {
-  const key = wordKey(text)
+  const key = normaliseForMatching(text)
   const named = [...own, ...others].filter((name) => key.includes(name))
   return named
     .filter((name) => !named.some((longer) => longer !== name && longer.includes(name)))
@@ -121,7 +127,7 @@ const periodHeading = /^(?:ปีงบประมาณ|รอบ(?:ที่|
  */
 function constantColumns({headings, rows}: DetectedTable, {agency, period}: ImportTarget): string[] {
   return headings.flatMap(({at, label, meanings}) => {
-    const key = wordKey(label)
+    const key = normaliseForMatching(label)
     // If the period column is itself imported, the import checks each row's period.
     const isOfPeriod = period && meanings.length === 0 && periodHeading.test(key)
     if (!isOfPeriod && !(agency && agencyHeading.test(key))) return []
@@ -141,9 +147,9 @@ function nameAsTitle({titles, sheet, headings}: DetectedTable, target: ImportTar
 }
 
 /** Whether a table should be imported. If it names another year, period or agency, the user must confirm it first. */
-export function isForTarget(
+export function confirmTableMatchesImportTarget(
   table: DetectedTable,
-  {target}: TableForm,
+  {target}: ImportTableDefinition,
   asking: QuestionCollector,
   fileName: string,
 ): boolean {
@@ -157,34 +163,34 @@ export function isForTarget(
     const values = {...verdict.other, text: truncateAndMaskIds(text, 200)}
     const question = {
       id: `target:${sheet.name}:${head[0]?.row ?? 0}`,
-      asks: tableMessage('ask.otherTitle', values),
-      choices: () => methodChoices('readAnyway', ignoreAnswer),
+      asks: buildImportMessage('ask.otherTitle', values),
+      choices: () => buildTranslatedAnswerChoices('readAnyway', doNotImportAnswer),
     }
     const answer = asking.ask(question, rows.length, isUnattended(asking) ? 'readAnyway' : null)
-    if (answer === 'readAnyway') asking.remark(tableMessage('remark.otherTarget', values))
-    if (answer === ignoreAnswer) asking.remark(tableMessage('remark.answeredOtherTarget', values))
+    if (answer === 'readAnyway') asking.remark(buildImportMessage('remark.otherTarget', values))
+    if (answer === doNotImportAnswer) asking.remark(buildImportMessage('remark.answeredOtherTarget', values))
     return answer === 'readAnyway'
   }
   return true
 }
 
-const keyWithoutPeriod = ({label}: Heading): string => wordKey(parseStatedPeriods(label).rest)
-const withoutDigits = ({label}: Heading): string => wordKey(label).replace(/\d/g, '')
+const keyWithoutPeriod = ({label}: Heading): string => normaliseForMatching(parseStatedPeriods(label).rest)
+const withoutDigits = ({label}: Heading): string => normaliseForMatching(label).replace(/\d/g, '')
 
 /**
  * Picks the columns for the import's target, if a table has columns for several periods or agencies. A column for
  * another target is never imported without asking. Answers about these columns apply only to the current file.
  */
-export function withTargetColumns(
+export function selectColumnsForImportTarget(
   table: DetectedTable,
-  {target, columns}: TableForm,
+  {target, columns}: ImportTableDefinition,
   asking: QuestionCollector,
 ): DetectedTable {
   if (!target) return table
   const {answers} = asking
   const judged = table.headings.map((heading) => ({heading, verdict: compareWithTarget([heading.label], target)}))
   const ofOthers = judged.flatMap(({heading, verdict}) => (typeof verdict === 'string' ? [] : heading))
-  const savedMeanings = ({id, meanings}: Heading) => (answers[id] === ignoreAnswer ? [] : meanings)
+  const savedMeanings = ({id, meanings}: Heading) => (answers[id] === doNotImportAnswer ? [] : meanings)
   /**
    * Whether a heading differs from another heading only by a number, like `ผล 1` and `ผล 2` (result 1 and 2). Such
    * columns may belong to different periods, although the headings name none.
@@ -196,8 +202,13 @@ export function withTargetColumns(
     table.headings.some((other) => other !== heading && withoutDigits(other) === withoutDigits(heading))
   function forThisFile(heading: Heading, meanings: Heading['meanings']): Heading {
     const id = `${heading.id}:once`
-    const answered = answeredColumn(columns, answers[id])
-    return {...heading, id, isVague: true, meanings: answered ? [{column: answered, rank: answeredRank}] : meanings}
+    const answered = findColumnChosenByUser(columns, answers[id])
+    return {
+      ...heading,
+      id,
+      isVague: true,
+      meanings: answered ? [{column: answered, rank: userChosenHeadingRank}] : meanings,
+    }
   }
   const fitting = judged.map(({heading, verdict}) => {
     if (typeof verdict !== 'string') return null
@@ -211,12 +222,12 @@ export function withTargetColumns(
     )
   })
   const isGiven = ({column}: Heading['meanings'][number]) =>
-    fitting.some((each) => each && answers[each.id] !== ignoreAnswer && each.meanings[0]?.column === column)
+    fitting.some((each) => each && answers[each.id] !== doNotImportAnswer && each.meanings[0]?.column === column)
   const headings = judged.map(({heading, verdict}, at): Heading => {
     if (typeof verdict === 'string') return fitting[at] ?? heading
     const values = {...verdict.other, text: heading.label}
     const meanings = savedMeanings(heading).some(isGiven) ? [] : savedMeanings(heading)
-    const doubted = meanings.map(({column}) => ({column, rank: vagueRank}))
+    const doubted = meanings.map(({column}) => ({column, rank: ambiguousHeadingRank}))
     return {...forThisFile(heading, isUnattended(asking) ? meanings : doubted), otherTarget: values}
   })
   return {...table, headings}

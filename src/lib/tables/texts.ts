@@ -18,7 +18,7 @@ export const isEmptyCell = (cell: Cell | undefined): boolean =>
 export const isBlankOrDash = (text: string): boolean => text.length < 2 && /^[-‐-―−]?$/.test(text)
 
 /** Normalises a text for matching: only its letters and digits, in lower case and with Arabic digits. */
-export const wordKey = (text: string): string =>
+export const normaliseForMatching = (text: string): string =>
   arabicDigits(cleanText(text))
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\d]|ฯ/gu, '')

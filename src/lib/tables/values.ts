@@ -1,12 +1,17 @@
 // Parses cells according to their column's type, so that a value gives the same text however it was written.
-import {type BadCell, type Cell, formatCellAsText, isBadCell, isDateCell} from '#lib/sheets'
-import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
+import {type Cell, formatCellAsText, isDateCell, isUnreadableCell, type UnreadableCell} from '#lib/sheets'
+import {arabicDigits, isNationalId, normaliseIdentifierNumber, readNationalId, readPhone, readThaiDate} from '#thai'
 import {type ColumnDateFormat, parseCellDate} from './days.ts'
 import type {CellValueError, Column, ImportColumnKind, UnknownValueError, Vocabulary} from './form.ts'
-import {numberReader, roundDecimalText} from './numbers.ts'
-import {methodChoices, type OpenQuestion, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {createNumberCellParser, roundDecimalText} from './numbers.ts'
+import {
+  buildImportMessage,
+  buildTranslatedAnswerChoices,
+  type OpenQuestion,
+  type QuestionCollector,
+} from './question-collector.ts'
 import {isDitto} from './records.ts'
-import {cleanCell, isBlankOrDash, truncateAndMaskIds, wordKey} from './texts.ts'
+import {cleanCell, isBlankOrDash, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 
 /**
  * Parses one cell into a value or an error. Returns '' for an empty cell, and null if the user chose to skip rows with
@@ -19,7 +24,7 @@ const cellError = (problem: string, hint: string, values?: Record<string, string
   hint: {key: `workbook.${hint}`},
 })
 
-const badCells: Record<BadCell['bad'], (value: string) => CellValueError> = {
+const badCells: Record<UnreadableCell['bad'], (value: string) => CellValueError> = {
   formula: () => cellError('cell.formula', 'cell.saveFirst'),
   date: (value) => cellError('cell.noDay', 'cell.writeDay', {value}),
   error: (value) => cellError('cell.error', 'cell.replaceError', {value}),
@@ -34,7 +39,7 @@ const dateAsText = (day: string) => cellError('cell.dateAsText', 'cell.formatAsT
 
 const maxCachedValues = 2000
 
-export function valueReader(
+export function createCellValueParser(
   column: Column,
   days: ColumnDateFormat | undefined,
   asking: QuestionCollector,
@@ -42,7 +47,7 @@ export function valueReader(
   const {kind} = column
   const read = typeof kind === 'string' ? kindReader(kind, column, days, asking) : wordReader(kind, column, asking)
   function readCell(cell: NonNullable<Cell>, within: string | null) {
-    if (isBadCell(cell)) return badCells[cell.bad](cell.text)
+    if (isUnreadableCell(cell)) return badCells[cell.bad](cell.text)
     if (isDateCell(cell))
       return days
         ? parseCellDate(cell, days)
@@ -87,7 +92,7 @@ const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
 
 const plainKinds: Partial<Record<ImportColumnKind, ReadCell>> = {
   term: rejectDateText,
-  code: (text) => rejectDateText(plainNumber(text)),
+  code: (text) => rejectDateText(normaliseIdentifierNumber(text)),
   lines: (_, cell) =>
     formatCellAsText(cell)
       .split(/\r\n?|\n/)
@@ -112,12 +117,12 @@ function kindReader(
 }
 
 function roundingReader({unit, places, heading: column}: Column, asking: QuestionCollector): ReadCell {
-  const read = numberReader(unit)
+  const read = createNumberCellParser(unit)
   return (text) => {
     const exact = read(text)
     if (places === undefined) return exact
     const near = roundDecimalText(places, exact)
-    if (near !== null) asking.remark(tableMessage('remark.rounded', {column, places}), {column})
+    if (near !== null) asking.remark(buildImportMessage('remark.rounded', {column, places}), {column})
     return near ?? exact
   }
 }
@@ -132,19 +137,21 @@ function parseNationalIdCell(
   asking: QuestionCollector,
 ): string | CellValueError {
   if (isNationalId(text)) return text
-  const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text.replaceAll(',', ''))
+  const digits = /^\d\.\d{12}E\+12$/i.test(text)
+    ? String(Number(text))
+    : normaliseIdentifierNumber(text.replaceAll(',', ''))
   const read = readNationalId(digits)
   if (read.ok) return read.id
   if (rounded.test(text)) {
-    asking.remark(tableMessage('remark.digitsLost', {column}), {column})
+    asking.remark(buildImportMessage('remark.digitsLost', {column}), {column})
     return cellError('id.rounded', 'id.saveAsWorkbook')
   }
   if (isNationalId(`0${digits}`)) {
     const question = {
       id: `zero:${field}`,
-      asks: tableMessage('ask.zero', {column}),
+      asks: buildImportMessage('ask.zero', {column}),
       column,
-      choices: () => methodChoices('addZero', 'noZero'),
+      choices: () => buildTranslatedAnswerChoices('addZero', 'noZero'),
     }
     if (asking.ask(question) === 'addZero') return `0${digits}`
   }
@@ -163,12 +170,16 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
     const {choices, scope} = read
     const value = truncateAndMaskIds(text)
     const question: OpenQuestion = {
-      id: [labels.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
-      asks: tableMessage(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
+      id: [labels.name, scope, normaliseForMatching(value) || value].filter(Boolean).join(':'),
+      asks: buildImportMessage(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
       column,
       value,
       lasting: true,
-      choices: () => [...choices(), ...(needed ? [] : methodChoices(asEmpty)), ...methodChoices(leaveOut)],
+      choices: () => [
+        ...choices(),
+        ...(needed ? [] : buildTranslatedAnswerChoices(asEmpty)),
+        ...buildTranslatedAnswerChoices(leaveOut),
+      ],
     }
     return {...read, asked: question}
   }
@@ -182,7 +193,7 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
     if (typeof read === 'string' || !read.asked) return read
     const answer = asking.ask(read.asked)
     if (answer === asEmpty)
-      asking.remark(tableMessage('remark.asEmpty', {column, value: truncateAndMaskIds(text)}), {column})
+      asking.remark(buildImportMessage('remark.asEmpty', {column, value: truncateAndMaskIds(text)}), {column})
     return answer === leaveOut ? null : answer === asEmpty ? '' : (answer ?? read)
   }
 }

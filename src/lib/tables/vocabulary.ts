@@ -1,17 +1,17 @@
 // Columns that hold one of a fixed list of words.
 
 import type {CellValueError, Vocabulary} from './form.ts'
-import {nearestNames} from './nearest-names.ts'
-import {tableMessage} from './question-collector.ts'
+import {findSimilarNames} from './nearest-names.ts'
+import {buildImportMessage} from './question-collector.ts'
 import type {ImportAnswerChoice} from './reading.ts'
-import {wordKey} from './texts.ts'
+import {normaliseForMatching} from './texts.ts'
 
 export type VocabularyEntry = {value: string; label: string; also?: readonly string[]}
 
 /** Returns all entries as choices, starting with those whose labels are most similar to the text. */
 export function sortChoicesBySimilarity(text: string, words: readonly VocabularyEntry[]): ImportAnswerChoice[] {
-  const near = nearestNames(
-    wordKey(text),
+  const near = findSimilarNames(
+    normaliseForMatching(text),
     words.map(({label}) => label),
   )
   const rank = ({label}: VocabularyEntry) => (near.includes(label) ? near.indexOf(label) : near.length)
@@ -28,17 +28,19 @@ export function buildVocabulary(
   wrong?: (text: string) => CellValueError,
 ): Vocabulary {
   const known = new Map(
-    words.flatMap(({value, label, also = []}) => [value, label, ...also].map((each) => [wordKey(each) || each, value])),
+    words.flatMap(({value, label, also = []}) =>
+      [value, label, ...also].map((each) => [normaliseForMatching(each) || each, value]),
+    ),
   )
   const hint = {key: 'workbook.choices', values: {choices: words.map(({label}) => label).join(', ')}}
   return {
     name,
     all: words.map(({value, label}) => ({value, label})),
     read: (text) =>
-      known.get(wordKey(text) || text) ?? {
-        ...(wrong?.(text) ?? {problem: tableMessage('problem.unknownWord', {value: text}), hint}),
+      known.get(normaliseForMatching(text) || text) ?? {
+        ...(wrong?.(text) ?? {problem: buildImportMessage('problem.unknownWord', {value: text}), hint}),
         choices: () => sortChoicesBySimilarity(text, words),
       },
-    inLine: (text) => (known.has(wordKey(text)) ? [text] : []),
+    inLine: (text) => (known.has(normaliseForMatching(text)) ? [text] : []),
   }
 }

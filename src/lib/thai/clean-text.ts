@@ -1,5 +1,5 @@
 // Normalises typed and pasted text, so that texts that look the same compare as equal.
-import {withoutPrivateUse} from './private-use.ts'
+import {replacePrivateUseCharacters} from './private-use.ts'
 
 /**
  * Normalises one line of text: composes it to NFC (never NFKC, which breaks sara am), removes invisible characters,
@@ -17,7 +17,7 @@ export const cleanLines = (text: string): string =>
  * Normalises multi-line text but keeps its tabs, including leading and trailing ones, because they separate the cells
  * of a pasted table.
  */
-export function cleanProse(text: string): string {
+export function cleanTextKeepingTabs(text: string): string {
   const lines = text.split(lineBreak).map((line) => withPlainBullet(line.split('\t').map(cleanText).join('\t')))
   const hasWords = (line: string) => line.trim() !== ''
   return lines.slice(lines.findIndex(hasWords), lines.findLastIndex(hasWords) + 1).join('\n')
@@ -27,7 +27,7 @@ export function cleanProse(text: string): string {
 const withPlainBullet = (line: string): string => line.replace(/^(\t*)o(?=\t[^\t]+$)/, '$1-')
 
 /** Whether two values are equal after normalisation. Text stored by earlier versions was normalised less strictly. */
-export const sameText = (a: unknown, b: unknown): boolean =>
+export const isSameNormalisedText = (a: unknown, b: unknown): boolean =>
   a === b || (typeof a === 'string' && typeof b === 'string' && cleanLines(a) === cleanLines(b))
 
 const lineBreak = /\r\n|[\n\v\f\r\u0085\u2028\u2029]/
@@ -38,7 +38,7 @@ const saraAa = '\u0e32'
 const saraAm = '\u0e33'
 
 function normaliseText(text: string): string {
-  const next = withoutPrivateUse(text)
+  const next = replacePrivateUseCharacters(text)
     .replace(invisible, '')
     .replace(/[\s\u0085]+/g, ' ')
     .replaceAll('\u0e40\u0e40', '\u0e41')

@@ -22,15 +22,15 @@ export const stripThousandsSeparators = (text: string): string =>
  * Normalises an identifying number, such as a position number: Arabic digits, without the commas and `.0` that
  * spreadsheets add.
  */
-export const plainNumber = (text: string): string =>
+export const normaliseIdentifierNumber = (text: string): string =>
   stripThousandsSeparators(arabicDigits(cleanText(text))).replace(/^(\d+)\.0+$/, '$1')
 
 /**
  * Returns a key for comparing identifying numbers, such as position numbers. It applies `normaliseIdentifierNumber` and
  * removes spaces and leading zeros.
  */
-export const numberKey = (text: string): string =>
-  plainNumber(text)
+export const toIdentifierComparisonKey = (text: string): string =>
+  normaliseIdentifierNumber(text)
     .replaceAll(' ', '')
     .replace(/^0+(?=\d)/, '')
 

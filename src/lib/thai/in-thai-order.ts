@@ -4,7 +4,7 @@ import {cleanText} from './clean-text.ts'
 const collator = once(() => new Intl.Collator('th'))
 
 /** Compares two texts as a Thai dictionary orders them, for `sort`. */
-export const inThaiOrder = (a: string, b: string): number => collator().compare(cleanText(a), cleanText(b))
+export const compareThaiText = (a: string, b: string): number => collator().compare(cleanText(a), cleanText(b))
 
 /** Sorts items by a text in Thai order. Each text is cleaned only once, which matters for thousands of items. */
 export function sortInThaiOrder<Item>(items: readonly Item[], textOf: (item: Item) => string): Item[] {

@@ -2,7 +2,7 @@
 
 export {bahtText} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
-export {cleanLines, cleanProse, cleanText, isCleanText, sameText} from './clean-text.ts'
+export {cleanLines, cleanText, cleanTextKeepingTabs, isCleanText, isSameNormalisedText} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'
 export {
   addDays,
@@ -32,30 +32,30 @@ export {
   arabicDigits,
   formatNumber,
   formatWithCommas,
-  numberKey,
-  plainNumber,
+  normaliseIdentifierNumber,
   stripThousandsSeparators,
   thaiDigits,
+  toIdentifierComparisonKey,
 } from './digits.ts'
 export {fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from './fiscal-year.ts'
 export {type Certainty, type Holiday, shippedCalendar, shippedHolidays, shippedHolidayYears} from './holidays.ts'
-export {inThaiOrder, sortInThaiOrder} from './in-thai-order.ts'
+export {compareThaiText, sortInThaiOrder} from './in-thai-order.ts'
 export type {Lang} from './lang.ts'
-export {comparedLength, createSimilarityTest} from './likeness.ts'
+export {createSimilarityTest, maxSimilarityTextLength} from './likeness.ts'
 export {
+  createOtherPeopleRedactor,
   findBareFirstNames,
   findCertainMentions,
   findPersonMentions,
   findTitledFirstNames,
   type Mention,
   redactMentions,
-  redactOtherPeople,
 } from './mentions.ts'
 export {formatBaht, readBaht, readLedgerAmount} from './money.ts'
 export {englishMonths, thaiMonths} from './months.ts'
 export {formatNationalId, isNationalId, maskNationalId, nationalIdPurpose, readNationalId} from './national-id.ts'
 export {fullName, readPersonName} from './person-name.ts'
-export {listPhoneNumbers, readPhone, samePhone, toDialledDigits} from './phone.ts'
+export {isSamePhoneNumber, listPhoneNumbers, readPhone, toDialledDigits} from './phone.ts'
 export {
   createPhraseRedactor,
   maxPhrasesLength,
@@ -63,26 +63,26 @@ export {
   splitNonEmptyLines,
   validateRedactionPhrases,
 } from './phrases.ts'
-export {printableText, withoutPrivateUse} from './private-use.ts'
+export {printableText, replacePrivateUseCharacters} from './private-use.ts'
 export {type DateConvention, readThaiDate} from './read-thai-date.ts'
 export {
+  createPersonNameMatcher,
   isSameFullName,
   isSameName,
   listCurrentAndFormerNames,
   mentionsName,
-  nameLetters,
-  nameMatcher,
   nameWithoutTitle,
+  normalisePersonName,
 } from './same-name.ts'
-export {listSpellingVariants, searchText} from './search-key.ts'
+export {buildNormalisedSearchText, listSpellingVariants} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
 export {englishTitles, personTitles, readTitle, splitTitle} from './title.ts'
 export {
-  firstUncertainRow,
+  findFirstMisalignedTableRow,
   type ListBlock,
-  pastedBlocks,
+  parseBlocksIfTextHasTabs,
+  parseTextIntoBlocks,
   prefixWithLabel,
   type TableBlock,
-  typedBlocks,
 } from './typed-blocks.ts'
 export {splitWords, thaiWordSegmenter} from './word-breaks.ts'

@@ -1,13 +1,13 @@
 // Measures text similarity by shared character n-grams, because Thai has no spaces between words.
 
 /** The number of leading characters of each text that are compared. */
-export const comparedLength = 400
+export const maxSimilarityTextLength = 400
 
 const ngramLength = 4
 
 const joinWithoutSpaces = (texts: readonly string[]) =>
   texts
-    .map((text) => text.slice(0, comparedLength))
+    .map((text) => text.slice(0, maxSimilarityTextLength))
     .join('')
     .replace(/\s+/g, '')
 

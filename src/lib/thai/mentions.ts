@@ -2,7 +2,7 @@
 // words, so a first name or surname counts only where the context marks it as a name.
 import {arabicDigits} from './digits.ts'
 import {toDialledDigits} from './phone.ts'
-import {buildPhrasePattern, redactionMark, significantCharacters} from './phrases.ts'
+import {buildPhrasePattern, listCharactersExceptSeparators, redactionMark} from './phrases.ts'
 import {nameWithoutTitle} from './same-name.ts'
 import {thaiWordSegmenter} from './word-breaks.ts'
 
@@ -43,14 +43,14 @@ const maxSyllableLength = 4
 const literal = (text: string) => buildPhrasePattern(text).source
 const certain = (source: string): MentionPattern => ({source, isCertain: true})
 const wholeValuePatterns = (text: string | null | undefined): MentionPattern[] =>
-  significantCharacters(text ?? '').length >= minStandaloneLength ? [certain(`(${literal(text ?? '')})`)] : []
+  listCharactersExceptSeparators(text ?? '').length >= minStandaloneLength ? [certain(`(${literal(text ?? '')})`)] : []
 
 const wordsOfName = (name: string) => nameWithoutTitle(name.replace(/^\s*คุณ\s+/, '')).split(' ')
 
 function namePatterns(name: string): MentionPattern[] {
   const words = wordsOfName(name)
   const parts = [...new Set(words)]
-    .filter((word) => significantCharacters(word).length > 1)
+    .filter((word) => listCharactersExceptSeparators(word).length > 1)
     .map((word) => `(${literal(word)})`)
   return [
     ...(words.length > 1 ? wholeValuePatterns(words.join('')) : []),
@@ -138,7 +138,7 @@ export function findPersonMentions(
  */
 export function findBareFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
-  if (significantCharacters(first).length < 2) return []
+  if (listCharactersExceptSeparators(first).length < 2) return []
   const matches = [...text.matchAll(new RegExp(literal(first), 'giu'))]
   const breaks = new Set([...thaiWordSegmenter().segment(matches.length > 0 ? text : '')].map(({index}) => index))
   return matches
@@ -166,7 +166,7 @@ function beginsWithSurname(rest: string): boolean {
  */
 export function findTitledFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
-  if (significantCharacters(first).length < 2) return []
+  if (listCharactersExceptSeparators(first).length < 2) return []
   return [...text.matchAll(new RegExp(`(?:${title}|คุณ)${gap}${literal(first)}`, 'giu'))]
     .map(({0: words, index: start}) => ({start, end: start + words.length, words, isCertain: false}))
     .filter(({start, end, words}) => isSeparateWord(text, start, words, first) && !beginsWithSurname(text.slice(end)))
@@ -189,7 +189,7 @@ export function redactMentions(text: string, mentions: readonly Mention[], mark 
 /**
  * Returns a function that redacts a shared text for one reader, hiding the mentions of all `people` except that reader.
  */
-export function redactOtherPeople(
+export function createOtherPeopleRedactor(
   text: string,
   people: readonly (PersonIdentifiers | null)[],
 ): (reader: PersonIdentifiers | null) => string {

@@ -1,12 +1,12 @@
 // Normalises and compares telephone numbers in any notation.
-import {arabicDigits, plainNumber} from './digits.ts'
+import {arabicDigits, normaliseIdentifierNumber} from './digits.ts'
 
 /** A Thai number without its first zero: eight digits for a fixed line, nine for a mobile. */
 const withoutZero = /^(?:[2-57]\d{7}|[689]\d{8})$/
 
 /** Returns a phone number in Arabic digits, restoring the leading zero that spreadsheets drop. */
 export function readPhone(text: string): string {
-  const typed = plainNumber(text)
+  const typed = normaliseIdentifierNumber(text)
   return withoutZero.test(typed) ? `0${typed}` : typed
 }
 
@@ -19,7 +19,7 @@ export function toDialledDigits(text: string): string {
  * Whether two texts are the same phone number, ignoring formatting and the +66 country code. Texts without digits match
  * only if they are identical.
  */
-export const samePhone = (a: string, b: string): boolean => a === b || toDialledDigits(a) === toDialledDigits(b)
+export const isSamePhoneNumber = (a: string, b: string): boolean => a === b || toDialledDigits(a) === toDialledDigits(b)
 
 const thaiNumber = /(?:0|\+66)(?:[689]\d{8}|[2-57]\d{7})/g
 

@@ -11,11 +11,13 @@ export const maxPhrasesLength = 2000
 
 export const splitNonEmptyLines = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
 
-export const significantCharacters = (phrase: string): string[] => [...arabicDigits(phrase).replace(/[\s-]/g, '')]
+export const listCharactersExceptSeparators = (phrase: string): string[] => [
+  ...arabicDigits(phrase).replace(/[\s-]/g, ''),
+]
 
 /** Builds a pattern that matches a phrase regardless of spaces and dashes, in Thai or Arabic digits. */
 export function buildPhrasePattern(phrase: string): RegExp {
-  const signs = significantCharacters(phrase).map((sign) =>
+  const signs = listCharactersExceptSeparators(phrase).map((sign) =>
     /\d/.test(sign) ? `[${sign}${thaiDigits(sign)}]` : `\\u{${sign.codePointAt(0)?.toString(16)}}`,
   )
   return new RegExp(signs.join('[\\s-]*'), 'giu')
@@ -27,14 +29,14 @@ export function buildPhrasePattern(phrase: string): RegExp {
  */
 export function createPhraseRedactor(phrases: readonly string[]): (text: string) => string {
   const sources = phrases
-    .toSorted((a, b) => significantCharacters(b).length - significantCharacters(a).length)
+    .toSorted((a, b) => listCharactersExceptSeparators(b).length - listCharactersExceptSeparators(a).length)
     .map((each) => buildPhrasePattern(each).source)
   const any = new RegExp(sources.join('|'), 'giu')
   return (text) => (phrases.length === 0 ? text : text.replace(any, redactionMark))
 }
 
 export function validateRedactionPhrases(phrases: readonly string[], texts: readonly string[]): Problem[] {
-  const short = phrases.filter((phrase) => significantCharacters(phrase).length < minPhraseLength)
+  const short = phrases.filter((phrase) => listCharactersExceptSeparators(phrase).length < minPhraseLength)
   const absent = phrases.filter((phrase) => !texts.some((text) => buildPhrasePattern(phrase).test(text)))
   const [key, wrong] = short.length > 0 ? ['tooShort', short] : ['notThere', absent]
   return wrong.length > 0

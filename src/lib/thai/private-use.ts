@@ -64,12 +64,12 @@ const replacements = new Map(
 export const pastedBullets = bullets.map(([, characters]) => characters).join('')
 
 /** Replaces the private-use characters whose meaning is known, and leaves the others as they are. */
-export const withoutPrivateUse = (text: string): string =>
+export const replacePrivateUseCharacters = (text: string): string =>
   text.replace(/[\uf020-\uf71a]/g, (character) => replacements.get(character.charCodeAt(0)) ?? character)
 
 /** Prepares text for print. An unknown symbol is shown by its code, because all of them would print as one empty box. */
 export const printableText = (text: string): string =>
-  withoutPrivateUse(text).replace(
+  replacePrivateUseCharacters(text).replace(
     /[\uf021-\uf0ff]/g,
     (symbol) => `[${symbol.charCodeAt(0).toString(16).toUpperCase()}]`,
   )
@@ -82,7 +82,7 @@ const glyphFrom = (first: number) => (mark: string) =>
  * them. Such PDFs use special characters for marks shifted left of a tall letter, and for tone marks lowered where
  * there is no upper vowel.
  */
-export const inOldThaiGlyphs = (text: string): string =>
+export const toLegacyThaiGlyphs = (text: string): string =>
   text
     .replace(/(?<=[ปฝฟ][\u0e31\u0e34-\u0e37])[\u0e48-\u0e4c]/g, glyphFrom(0xf713))
     .replace(/(?<=[ปฝฟ][\u0e38\u0e39]?)[\u0e31\u0e34-\u0e37\u0e47-\u0e4c]/g, glyphFrom(0xf701))

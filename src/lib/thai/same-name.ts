@@ -14,7 +14,7 @@ export const isSameFullName = (name: string, other: string): boolean =>
   isSameName(name, other) && [name, other].some((each) => nameWithoutTitle(each).includes(' '))
 
 /** Normalises a name for comparison: lower case, without spaces, punctuation or invisible characters. */
-export const nameLetters = (name: string): string =>
+export const normalisePersonName = (name: string): string =>
   cleanText(name)
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}]/gu, '')
@@ -40,7 +40,7 @@ function nameKeys(name: string): string[] {
   for (const rest of rests)
     for (const next of [splitTitle(rest)?.rest, ...otherTitles.map((title) => rest.replace(title, ''))])
       if (next && rests.size < maxReadings) rests.add(next)
-  return [...new Set([...rests].map(nameLetters))]
+  return [...new Set([...rests].map(normalisePersonName))]
 }
 
 /** Whether two names are equal, ignoring titles, spaces and punctuation. */
@@ -65,9 +65,9 @@ const isOtherSex = (...titles: string[]) =>
  * currently share the name, an exactly matching title (such as Mrs or Captain) decides between them. Otherwise the
  * title is used only to infer the person's sex, because titles change with marriage and promotion.
  */
-export function nameMatcher<P extends NamedPerson>(people: readonly P[]): (written: string) => P[] {
+export function createPersonNameMatcher<P extends NamedPerson>(people: readonly P[]): (written: string) => P[] {
   const borne = people.flatMap((person) =>
-    listCurrentAndFormerNames(person).map((name, at) => ({person, key: nameLetters(name), isFormer: at > 0})),
+    listCurrentAndFormerNames(person).map((name, at) => ({person, key: normalisePersonName(name), isFormer: at > 0})),
   )
   const byKey = Map.groupBy(borne, ({key}) => key)
   return (written) => {
@@ -87,7 +87,7 @@ export function mentionsName(text: string, name: string): boolean {
   const words = text.split(/[\s\p{P}]+/u)
   const sought = nameKeys(name).filter(Boolean)
   return words.some((_, at) => {
-    const letters = nameLetters(words.slice(0, at + 1).join(''))
+    const letters = normalisePersonName(words.slice(0, at + 1).join(''))
     return sought.some((key) => letters.endsWith(key))
   })
 }

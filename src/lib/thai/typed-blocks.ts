@@ -11,7 +11,7 @@ export type ListBlock = {kind: 'list'; items: Item[]}
 export type TableBlock = {kind: 'table'; head: Cell[]; rows: Cell[][]}
 type TypedBlock = {kind: 'text'; text: string} | ListBlock | TableBlock
 
-export function typedBlocks(typed: string | null): TypedBlock[] {
+export function parseTextIntoBlocks(typed: string | null): TypedBlock[] {
   const blocks: TypedBlock[] = []
   for (const {aligned, plain} of splitIntoSections(typed ?? '')) {
     if (aligned.length > 0) blocks.push(buildTableBlock(aligned))
@@ -21,7 +21,7 @@ export function typedBlocks(typed: string | null): TypedBlock[] {
 }
 
 /** Returns the first row that is printed as a plain line because its columns are uncertain, or null. */
-export function firstUncertainRow(typed: string): string | null {
+export function findFirstMisalignedTableRow(typed: string): string | null {
   let isBelowRow = false
   for (const {rows, plain} of splitIntoSections(typed)) {
     // A lone tab-separated line is reported only if it contains a number and follows earlier table rows. It may belong
@@ -53,8 +53,8 @@ const plainLine = (cells: readonly string[]): string => filled(cells).join(' ')
  * Splits a text into paragraphs, lists and tables only if it contains tabs, so that documents from before table support
  * look unchanged.
  */
-export const pastedBlocks = (text: string): TypedBlock[] =>
-  text.includes('\t') ? typedBlocks(text) : [{kind: 'text', text}]
+export const parseBlocksIfTextHasTabs = (text: string): TypedBlock[] =>
+  text.includes('\t') ? parseTextIntoBlocks(text) : [{kind: 'text', text}]
 
 /**
  * Prefixes a text with a label. If the text has tabs, the label gets its own line, so that it does not become part of a

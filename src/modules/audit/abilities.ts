@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 
 declare module '#core' {
   interface Permissions {
@@ -98,7 +98,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   if (has('chief-auditor')) {
     for (const subject of ['LongTermAuditPlan', 'AuditCharter', 'AnnualAuditPlan'] as const)
       allow('propose', subject, headed)
-    allow(proposerActions, 'Decision', {...headed, matter: {$in: matters}})
+    allow(approvalSubmitterPermissions, 'Decision', {...headed, matter: {$in: matters}})
     allow('conclude', 'RiskAssessment', headed)
     allow('settle', 'PlanningBasis', headed)
     allow(['record', 'train', 'leave'], 'Auditor', headed)

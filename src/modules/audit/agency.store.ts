@@ -14,7 +14,7 @@ export const agencyColumns = [
 /**
  * Selects the agency columns with the names valid on a date, so that renaming an agency does not change old records.
  */
-export const agencyColumnsOn = (day: string | Expression<unknown>) =>
+export const selectAgencyColumnsAsOf = (day: string | Expression<unknown>) =>
   [
     unitNameOn('agency', day).as('unitName'),
     'agency.kind as unitKind',
@@ -26,7 +26,7 @@ export const agencyColumnsOn = (day: string | Expression<unknown>) =>
  * The agency columns for an engagement. The current name is used while letters still go to the agency, and is frozen
  * once the report is decided or the engagement ends.
  */
-export const engagementAgencyColumns = agencyColumnsOn(
+export const engagementAgencyColumns = selectAgencyColumnsAsOf(
   sql`coalesce(engagement.report_decided_on, engagement.closed_on, engagement.cancelled_on)`,
 )
 
@@ -36,22 +36,22 @@ type Joined = {unitName: string; unitKind: string; aboveName: string | null}
  * Replaces a query row's joined unit columns with a single `agencyName`. For a work group (a subdivision of an office),
  * the office's name is appended.
  */
-export const withAgency = <R extends Joined>({unitName, unitKind, aboveName, ...row}: R) => ({
+export const withAgencyName = <R extends Joined>({unitName, unitKind, aboveName, ...row}: R) => ({
   ...row,
   agencyName: isGroup({kind: unitKind}) && aboveName ? `${unitName} ${aboveName}` : unitName,
 })
 
 /** Returns the names that agencies bore on a day, by id. */
-export async function agencyNamesOn(db: Reader, ids: string[], day: Day): Promise<Map<string, string>> {
+export async function loadAgencyNamesAsOf(db: Reader, ids: string[], day: Day): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await db
     .selectFrom('unit as agency')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select('agency.id')
-    .select(agencyColumnsOn(day))
+    .select(selectAgencyColumnsAsOf(day))
     .where('agency.id', 'in', [...new Set(ids)])
     .execute()
-  return new Map(rows.map((row) => [row.id, withAgency(row).agencyName]))
+  return new Map(rows.map((row) => [row.id, withAgencyName(row).agencyName]))
 }
 
 /**
@@ -63,6 +63,6 @@ export async function withAgencyNameOn<R extends {agencyId: string; agencyName: 
   row: R,
   day: Day | null,
 ): Promise<R> {
-  const agencyName = day && (await agencyNamesOn(db, [row.agencyId], day)).get(row.agencyId)
+  const agencyName = day && (await loadAgencyNamesAsOf(db, [row.agencyId], day)).get(row.agencyId)
   return agencyName ? {...row, agencyName} : row
 }

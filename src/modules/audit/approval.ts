@@ -31,7 +31,7 @@ const classifyApprover = ({office}: Pick<ApprovalResult, 'office'>): Approver =>
  * Returns the columns to update on a document when its approval request ends. A returned or recalled document becomes a
  * draft again.
  */
-export function changesAfterDecision(ended: ApprovalResult): {
+export function buildApprovalOutcomeColumns(ended: ApprovalResult): {
   state: ApprovalState
   approvedOn: string | null
   approvedBy: Approver | null

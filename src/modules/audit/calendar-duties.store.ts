@@ -1,19 +1,24 @@
 // The audit unit's yearly duties: the annual plan, the annual report, the charter review and the confirmation of
 // independence.
 
-import {defineCalendarDuty, factsOncePerYear, factsSincePreviousAct, singleActSubject} from '#modules/compliance'
+import {
+  buildOncePerFiscalYearFacts,
+  buildRollingYearlyDutyFacts,
+  defineCalendarDuty,
+  defineOneStepDutySubject,
+} from '#modules/compliance'
 import {auditPath} from './audit-tabs.ts'
 import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
-import {annualReportForm} from './follow-up/annual-report/resolving-forms.ts'
+import {findFormToFixAnnualReportBreach} from './follow-up/annual-report/resolving-forms.ts'
 import {listIndependenceConfirmationDates} from './planning/auditor/auditor.store.ts'
 import {auditorsPath, independenceRule} from './planning/auditor/auditor.ts'
-import {independenceResolvingForm} from './planning/auditor/resolving-forms.ts'
-import {listCharterReviewActs, listChartersWithReviews} from './planning/charter/audit-charter.store.ts'
+import {findFormToFixIndependenceBreach} from './planning/auditor/resolving-forms.ts'
+import {listCharterApprovalsAndReviews, listChartersWithReviews} from './planning/charter/audit-charter.store.ts'
 import {charterReviewRule, chartersPath} from './planning/charter/audit-charter.ts'
-import {charterReviewResolvingForm} from './planning/charter/resolving-forms.ts'
+import {findFormToFixCharterReviewBreach} from './planning/charter/resolving-forms.ts'
 import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
 import {annualAuditPlanSubject} from './planning/plan/plan.rule-subject.ts'
-import {planApprovalForm} from './planning/plan/resolving-forms.ts'
+import {findFormToFixPlanApprovalBreach} from './planning/plan/resolving-forms.ts'
 
 const unitDutyDefaults = {owedBy: 'audit-unit', keeper: 'chief-auditor'} as const
 
@@ -47,7 +52,7 @@ const plan = defineCalendarDuty({
     submittedBy: [row?.proposedOn, row?.approvedOn].filter(Boolean).sort()[0] ?? null,
   }),
   href: ({fiscalYear}) => `${auditPath}?year=${fiscalYear}`,
-  form: ({fiscalYear}, _, context) => planApprovalForm(fiscalYear, context),
+  form: ({fiscalYear}, _, context) => findFormToFixPlanApprovalBreach(fiscalYear, context),
   recordHref: planPath,
   task: 'calendarDuty.task.auditPlan',
 })
@@ -67,7 +72,7 @@ const report = defineCalendarDuty({
     doneOn: row?.notedOn ?? null,
   }),
   href: () => annualReportsPath,
-  form: ({fiscalYear}, _, context) => annualReportForm(fiscalYear, context),
+  form: ({fiscalYear}, _, context) => findFormToFixAnnualReportBreach(fiscalYear, context),
   recordHref: annualReportPath,
   task: 'calendarDuty.task.auditReport',
 })
@@ -75,26 +80,29 @@ const report = defineCalendarDuty({
 const charter = defineCalendarDuty({
   ...unitDutyDefaults,
   rule: charterReviewRule,
-  subject: singleActSubject('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
+  subject: defineOneStepDutySubject('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
   record: 'AuditCharter',
   action: 'propose',
-  rows: async (db, unitId) => listCharterReviewActs(await listChartersWithReviews(db, unitId)),
-  facts: factsOncePerYear,
+  rows: async (db, unitId) => listCharterApprovalsAndReviews(await listChartersWithReviews(db, unitId)),
+  facts: buildOncePerFiscalYearFacts,
   href: () => chartersPath,
-  form: ({fiscalYear}, _, context) => charterReviewResolvingForm(fiscalYear, context),
+  form: ({fiscalYear}, _, context) => findFormToFixCharterReviewBreach(fiscalYear, context),
   task: 'calendarDuty.task.charter',
 })
 
 const independence = defineCalendarDuty({
   ...unitDutyDefaults,
   rule: independenceRule,
-  subject: singleActSubject('independence-year', {th: 'การยืนยันความเป็นอิสระ', en: 'confirmation of independence'}),
+  subject: defineOneStepDutySubject('independence-year', {
+    th: 'การยืนยันความเป็นอิสระ',
+    en: 'confirmation of independence',
+  }),
   record: 'AuditUnit',
   action: 'confirm',
   rows: listIndependenceConfirmationDates,
-  facts: factsSincePreviousAct,
+  facts: buildRollingYearlyDutyFacts,
   href: () => auditorsPath,
-  form: ({fiscalYear}, _, context) => independenceResolvingForm(fiscalYear, context),
+  form: ({fiscalYear}, _, context) => findFormToFixIndependenceBreach(fiscalYear, context),
   task: 'calendarDuty.task.independence',
 })
 

@@ -1,5 +1,5 @@
 import type {Module, Reader} from '#core'
-import {buildOverviewCard, cardIfUnrecorded, type OverviewCard} from '#services/briefing'
+import {buildNoDataCardIfModuleUnused, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildBarChart} from '#web/charts'
@@ -13,7 +13,7 @@ import {listUnfinishedEarlierAudits} from './fieldwork/engagement/still-open.ts'
 import {findingsCard} from './follow-up/finding/board/board.cards.ts'
 import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store.ts'
 import {listOwnAuditUnits} from './own-unit.ts'
-import {auditRecordsStartSource} from './records-begin.store.ts'
+import {earliestAuditDatesSource} from './records-begin.store.ts'
 
 export const auditOverviewCards: NonNullable<Module['overview']> = async ({db}, reader) => {
   const [unit] = await listOwnAuditUnits(db, reader.ability, 'read', 'Engagement')
@@ -57,7 +57,8 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
   ] as const
   const all = stages.reduce((sum, {count}) => sum + count, 0)
   const earlier = await listUnfinishedEarlierAudits(db, unitId, {year}, reader)
-  const unrecorded = all === 0 && !earlier && (await cardIfUnrecorded(db, auditRecordsStartSource, heading, reader))
+  const unrecorded =
+    all === 0 && !earlier && (await buildNoDataCardIfModuleUnused(db, earliestAuditDatesSource, heading, reader))
   if (unrecorded) return unrecorded
   const rows = stages.map(({stage, ...bar}) => ({label: t(`overview.engagements.${stage}`), ...bar}))
   return buildOverviewCard({

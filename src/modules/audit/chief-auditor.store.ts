@@ -1,6 +1,6 @@
 // Finds who signs as the head of the audit unit.
 import type {Reader} from '#core'
-import {formerOfficialNames, isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
+import {isAfterLastServiceDay, loadFormerOfficialNames, loadLastServiceDayLookup} from '#modules/personnel'
 import {listGrantsHeldOn} from '#services/accounts'
 import type {Day} from '#thai'
 
@@ -26,12 +26,12 @@ async function listDepartedOfficials(db: Reader, officialIds: string[], unitId: 
  * more than one. An account often keeps the role for a while after its owner has retired or moved, so the personnel
  * file is checked too.
  */
-export async function chiefAuditorName(db: Reader, unitId: string, day: Day): Promise<string | null> {
+export async function findChiefAuditorName(db: Reader, unitId: string, day: Day): Promise<string | null> {
   const grants = await listGrantsHeldOn(db, 'chief-auditor', day)
   const officialIds = grants.flatMap(({officialId}) => officialId ?? [])
   const gone = await listDepartedOfficials(db, officialIds, unitId, day)
   const [chief, ...others] = grants.filter(({officialId}) => !officialId || !gone.includes(officialId))
   if (!chief || others.some(({accountId}) => accountId !== chief.accountId)) return null
-  const [former] = chief.officialId ? (await formerOfficialNames(db, [chief.officialId], day)).values() : []
+  const [former] = chief.officialId ? (await loadFormerOfficialNames(db, [chief.officialId], day)).values() : []
   return former ?? chief.name
 }

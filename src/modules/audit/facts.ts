@@ -1,7 +1,7 @@
 import {can, type RecordedEvent} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {approverKey} from './approver.ts'
-import {auditUnits} from './planning/auditor/auditor.store.ts'
+import {listOpenAuditUnits} from './planning/auditor/auditor.store.ts'
 import {independenceConfirmationPath} from './planning/auditor/auditor.ts'
 
 const auditUnit: Subject = {
@@ -36,7 +36,7 @@ export const auditUnitRuleSubject: RuleSubject = {
   record: 'AuditUnit',
   keeper: 'chief-auditor',
   async facts({db, clock}, which) {
-    const units = await auditUnits(db, clock.today())
+    const units = await listOpenAuditUnits(db, clock.today())
     const selected = 'ids' in which ? units.filter(({id}) => which.ids.includes(id)) : units
     const rows = 'ids' in which || which.after === null ? selected : selected.filter(({id}) => id > (which.after ?? ''))
     return rows.slice(0, 'ids' in which ? rows.length : which.limit).map((unit) => ({
@@ -57,7 +57,7 @@ export const auditUnitRuleSubject: RuleSubject = {
     hears: ['Unit'],
     async ids(db, events) {
       const changed = distinctSubjectIds(events)
-      return (await auditUnits(db)).map(({id}) => id).filter((id) => changed.includes(id))
+      return (await listOpenAuditUnits(db)).map(({id}) => id).filter((id) => changed.includes(id))
     },
   },
 }

@@ -1,18 +1,18 @@
 import {type Ability, canSome} from '#core'
-import type {FirstSteps} from '#services/tasks'
+import type {SetupChecklist} from '#services/tasks'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
-import {postedAuditors} from './planning/auditor/auditor.store.ts'
+import {selectCurrentAuditors} from './planning/auditor/auditor.store.ts'
 import {auditorsPath} from './planning/auditor/auditor.ts'
 import {chartersPath} from './planning/charter/audit-charter.ts'
 import {plansPath} from './planning/plan/annual-audit-plan.ts'
 import {riskPath} from './planning/risk/risk-assessment.ts'
 import {universePath} from './planning/universe/auditable.ts'
 
-const steps: FirstSteps['steps'] = [
+const steps: SetupChecklist['steps'] = [
   {
     messages: 'auditStart.auditors',
     href: auditorsPath,
-    doneBy: (db) => postedAuditors(db).select('official.id'),
+    doneBy: (db) => selectCurrentAuditors(db).select('official.id'),
   },
   {
     messages: 'auditStart.charter',
@@ -33,5 +33,5 @@ const steps: FirstSteps['steps'] = [
   {messages: 'auditStart.engagement', href: engagementsPath, doneBy: (db) => db.selectFrom('engagement').select('id')},
 ]
 
-export const firstSteps = async (ability: Ability): Promise<FirstSteps | null> =>
+export const firstSteps = async (ability: Ability): Promise<SetupChecklist | null> =>
   canSome(ability, 'draft', 'AnnualAuditPlan') ? {title: 'auditStart.title', steps} : null

@@ -1,10 +1,10 @@
 // Internal audit: the charter, plans, engagements with their working papers, findings, follow-up and reports.
 
 import {canSome, type Module} from '#core'
-import {exportJob} from '#services/exports'
-import {withRecordCoverage} from '#services/live-pages'
+import {createExportJob} from '#services/exports'
+import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities} from './abilities.ts'
-import {testLedger} from './analytics/analysis/analysis.actions.ts'
+import {runQueuedLedgerTests} from './analytics/analysis/analysis.actions.ts'
 import {exportHitsJob, exportRankingJob, testLedgerJob} from './analytics/analysis/analysis.ts'
 import {backfillAnalysisCoverage} from './analytics/analysis/coverage.job.ts'
 import {loadHitsSheet} from './analytics/analysis/hits.sheet.ts'
@@ -12,7 +12,7 @@ import {loadRankingSheet} from './analytics/analysis/ranking.sheet.ts'
 import {ledgerImportHandler} from './analytics/ledger/ledger.actions.ts'
 import {importLedgerFile} from './analytics/ledger/ledger.job.ts'
 import {readLedgerJob} from './analytics/ledger/ledger.ts'
-import {tickSheetIntake} from './analytics/sampling/tick-workbook.ts'
+import {createTickSheetImportHandler} from './analytics/sampling/tick-workbook.ts'
 import {auditPath} from './audit-tabs.ts'
 import {auditBriefingNews} from './briefing.store.ts'
 import {loadAuditCalendarEntries} from './calendar.ts'
@@ -22,17 +22,17 @@ import {auditUnitRuleSubject} from './facts.ts'
 import {engagementAbilities} from './fieldwork/engagement/abilities.ts'
 import {engagementRuleSubject} from './fieldwork/engagement/engagement.rule-subject.ts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
-import {populationIntake} from './fieldwork/paper/sample.actions.ts'
-import {engagementReportMatter} from './fieldwork/report/report.ts'
+import {createPopulationImportHandler} from './fieldwork/paper/sample.actions.ts'
+import {engagementReportApprovalKey} from './fieldwork/report/report.ts'
 import {teamAbilities} from './fieldwork/team/team.abilities.ts'
 import {firstSteps} from './first-steps.ts'
-import {annualReportMatter} from './follow-up/annual-report/annual-report.ts'
+import {annualReportApprovalKey} from './follow-up/annual-report/annual-report.ts'
 import {auditResultsLivePage} from './follow-up/annual-report/live.ts'
 import {noticesPath} from './follow-up/auditee/notice.ts'
 import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
 import {findingEditionMatter} from './follow-up/finding/edition/edition.ts'
-import {offeredFindings} from './follow-up/finding/offer/offer.ts'
+import {findingAgendaProposals} from './follow-up/finding/offer/offer.ts'
 import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
 import {loadTortAccessLists, tortAccessListener} from './follow-up/tort/tort.ties.ts'
 import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
@@ -41,22 +41,26 @@ import {panels} from './panels.ts'
 import {auditorRuleSubject} from './planning/auditor/auditor.rule-subject.ts'
 import {charterMatter} from './planning/charter/audit-charter.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
-import {longTermMatter} from './planning/long-term-plan/long-term-audit-plan.ts'
+import {longTermPlanMatter} from './planning/long-term-plan/long-term-audit-plan.ts'
 import {planMatter} from './planning/plan/annual-audit-plan.ts'
 import {planRuleSubject} from './planning/plan/plan.rule-subject.ts'
 import {buildUniverseImport} from './planning/universe/universe-import.actions.ts'
 import {records} from './records.ts'
-import {auditRecordsStartSource} from './records-begin.store.ts'
+import {earliestAuditDatesSource} from './records-begin.store.ts'
 import {rebuildAuditSortKeys} from './renew-keys.ts'
 import {taskSources} from './task-sources.ts'
-import {auditTaskCalendarEntry} from './tasks/deadline.ts'
+import {auditTaskToCalendarEntry} from './tasks/deadline.ts'
 
 export {deputyApprovalRoute, governorApprovalRoute} from './approval.ts'
 export {buildAuditorStatuses} from './auditor-status.ts'
 export {addDestroyedDataNotice} from './disposal/gap.store.ts'
-export {loadConductRows} from './fieldwork/conduct/conduct.store.ts'
-export {type AuditUnitConduct, buildAuditUnitConduct, type ConductRows} from './fieldwork/conduct/conduct.ts'
-export {type ConductRecords, conductRecordLinks} from './fieldwork/conduct/record-link.ts'
+export {loadAuditUnitWorkRecords} from './fieldwork/conduct/conduct.store.ts'
+export {
+  type AuditUnitWorkRecords,
+  type AuditUnitWorkSummary,
+  buildAuditUnitWorkSummary,
+} from './fieldwork/conduct/conduct.ts'
+export {type QualityEvidenceRecords, qualityEvidenceLinkBuilders} from './fieldwork/conduct/record-link.ts'
 export {
   type CompletedEngagement,
   completedEngagements,
@@ -66,20 +70,20 @@ export {engagementPath} from './fieldwork/engagement/engagement.ts'
 export {calculateMatrixRiskLevel, matrixRiskThresholds} from './fieldwork/matrix/matrix.ts'
 export {drawSample, hashOfLines} from './fieldwork/paper/sample.ts'
 export {listAuditUnitSigners} from './fieldwork/paper/signer.store.ts'
-export {listAuditUnitKin} from './fieldwork/team/auditor-kin.store.ts'
+export {listAuditUnitRelatives} from './fieldwork/team/auditor-kin.store.ts'
 export {findingAgeBand, findingAgeBands} from './follow-up/annual-report/annual-report.ts'
 export {applyOfficeWording, defineAuditMemorandum} from './memorandum.ts'
 export {listOwnAuditUnits, requireOwnAuditUnit} from './own-unit.ts'
-export {type ApprovalRef, auditProposalForm, listApprovalRefs} from './paper-refs.ts'
+export {type ApprovalRequestSummary, buildAuditApprovalRequestForm, listApprovalRequestSummaries} from './paper-refs.ts'
 export {
   type AuditUnit,
-  auditUnitNames,
-  auditUnits,
+  listOpenAuditUnits,
   loadAuditorBatch,
-  presentAuditorIds,
+  loadAuditUnitNames,
+  selectUnretiredAuditorIds,
 } from './planning/auditor/auditor.store.ts'
 export {loadPlanningProgress} from './planning/new-year/new-year.store.ts'
-export {requireAuditors} from './set-up.ts'
+export {createHasAuditorsCheck} from './set-up.ts'
 export {loadRecordWarningNotes} from './signer-notes.ts'
 
 export const audit: Module = {
@@ -106,7 +110,7 @@ export const audit: Module = {
     (await import('./fieldwork/engagement/notice.page.ts')).auditNoticeLetter,
     (await import('./fieldwork/engagement/reschedule-letter.paper.ts')).rescheduleLetter(),
     (await import('./fieldwork/team/disclosure.paper.ts')).disclosureMemo,
-    (await import('./planning/risk/risk-assessment.paper.ts')).riskMemo,
+    (await import('./planning/risk/risk-assessment.paper.ts')).riskAssessmentMemoTemplate,
     (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).engagementFollowUpMemo,
     (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).periodFollowUpMemo(),
     (await import('./follow-up/finding/urgent/urgent.paper.ts')).urgentLetterTemplate,
@@ -116,36 +120,43 @@ export const audit: Module = {
     (await import('./fieldwork/report/report.paper.ts')).engagementReportMemo,
     (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportSheet,
   ],
-  dispatches: {Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditMail},
+  dispatches: {
+    Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditDocumentEmailSource,
+  },
   approvalKinds: {
     [planMatter]: async () => (await import('./planning/plan/annual-audit-plan.paper.ts')).planApproval,
-    [longTermMatter]: async () =>
+    [longTermPlanMatter]: async () =>
       (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermApproval,
     [charterMatter]: async () => (await import('./planning/charter/audit-charter.paper.ts')).charterApproval,
     [findingEditionMatter]: async () =>
       (await import('./follow-up/finding/edition/edition.paper.ts')).findingEditionApproval,
-    [engagementReportMatter]: async () => (await import('./fieldwork/report/report.paper.ts')).engagementReportApproval,
-    [annualReportMatter]: async () =>
+    [engagementReportApprovalKey]: async () =>
+      (await import('./fieldwork/report/report.paper.ts')).engagementReportApproval,
+    [annualReportApprovalKey]: async () =>
       (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportApproval,
   },
   paperActs: {
-    'agency-answered': async () => (await import('./from-paper/letter.actions.ts')).agencyResponseAct,
-    'agency-progressed': async () => (await import('./from-paper/letter.actions.ts')).agencyProgressAct,
-    'fieldwork-begun': async () => (await import('./from-paper/engagement.actions.ts')).fieldworkBegunAct,
+    'agency-answered': async () => (await import('./from-paper/letter.actions.ts')).agencyResponseOnPaperHandler,
+    'agency-progressed': async () => (await import('./from-paper/letter.actions.ts')).agencyProgressOnPaperHandler,
+    'fieldwork-begun': async () => (await import('./from-paper/engagement.actions.ts')).fieldworkStartOnPaperHandler,
     'engagement-notified': async () => ({label: 'engagement.state.notified', subject: 'Engagement'}),
-    'engagement-programme-approved': async () => (await import('./from-paper/signer.actions.ts')).programmeApprovedAct,
-    'audit-ordered': async () => (await import('./from-paper/signer.actions.ts')).auditOrderedAct,
+    'engagement-programme-approved': async () =>
+      (await import('./from-paper/signer.actions.ts')).programmeApprovalOnPaperHandler,
+    'audit-ordered': async () => (await import('./from-paper/signer.actions.ts')).auditOrderOnPaperHandler,
     'engagement-draft-report': async () => ({label: 'auditPaper.act.fieldworkEnded', subject: 'Engagement'}),
     'engagement-final-report': async () => ({label: 'auditPaper.act.submitted', subject: 'Engagement'}),
-    'audit-report-noted': async () => (await import('./from-paper/report.actions.ts')).auditReportNotedAct,
-    'annual-report-noted': async () => (await import('./from-paper/annual-report.actions.ts')).annualReportNotedAct,
+    'audit-report-noted': async () => (await import('./from-paper/report.actions.ts')).auditReportOnPaperHandler,
+    'annual-report-noted': async () =>
+      (await import('./from-paper/annual-report.actions.ts')).annualReportNotedOnPaperHandler,
     'finding-issued': async () => ({label: 'auditPaper.act.issued', subject: 'Finding'}),
     'finding-followed-up': async () => ({label: 'followUp.kind.followed-up', subject: 'Finding'}),
-    [`${planMatter}-approved`]: async () => (await import('./from-paper/plan.actions.ts')).annualPlanApprovedAct,
-    'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).risksAssessedAct,
-    [`${charterMatter}-approved`]: async () => (await import('./from-paper/approval.actions.ts')).charterApprovedAct,
-    [`${longTermMatter}-approved`]: async () =>
-      (await import('./from-paper/approval.actions.ts')).longTermPlanApprovedAct,
+    [`${planMatter}-approved`]: async () =>
+      (await import('./from-paper/plan.actions.ts')).annualPlanApprovalOnPaperHandler,
+    'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).riskAssessmentOnPaperHandler,
+    [`${charterMatter}-approved`]: async () =>
+      (await import('./from-paper/approval.actions.ts')).charterApprovedOnPaperHandler,
+    [`${longTermPlanMatter}-approved`]: async () =>
+      (await import('./from-paper/approval.actions.ts')).longTermPlanApprovedOnPaperHandler,
   },
   records,
   imports: {
@@ -153,33 +164,33 @@ export const audit: Module = {
     'earlier-findings': buildFindingsImport,
     universe: buildUniverseImport,
     ledger: ledgerImportHandler,
-    population: populationIntake,
-    ticks: tickSheetIntake,
+    population: createPopulationImportHandler,
+    ticks: createTickSheetImportHandler,
   },
-  calendar: {deadline: auditTaskCalendarEntry, entries: loadAuditCalendarEntries},
+  calendar: {deadline: auditTaskToCalendarEntry, entries: loadAuditCalendarEntries},
   firstSteps,
   tasks: taskSources,
   briefing: auditBriefingNews,
   overview: auditOverviewCards,
   panels,
   livePages: {
-    'audit-results': withRecordCoverage(auditRecordsStartSource, auditResultsLivePage),
+    'audit-results': withUnrecordedPeriodNote(earliestAuditDatesSource, auditResultsLivePage),
   },
   search: {
     hears: ['Finding', 'Engagement', 'WorkingPaper', 'Unit', 'TortCase', 'DocumentRequest'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
   disposables: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
-  offers: {Finding: offeredFindings},
+  offers: {Finding: findingAgendaProposals},
   listeners: [tortAccessListener],
   jobs: {
     'audit.renew-keys': rebuildAuditSortKeys,
     [readLedgerJob]: importLedgerFile,
-    [testLedgerJob]: testLedger,
+    [testLedgerJob]: runQueuedLedgerTests,
     'audit.count-coverage': backfillAnalysisCoverage,
-    [exportRankingJob]: exportJob(loadRankingSheet),
-    [exportHitsJob]: exportJob(loadHitsSheet),
-    [exportFindingsJob]: exportJob(findingsSheet),
+    [exportRankingJob]: createExportJob(loadRankingSheet),
+    [exportHitsJob]: createExportJob(loadHitsSheet),
+    [exportFindingsJob]: createExportJob(findingsSheet),
   },
   ruleSubjects: [
     auditorRuleSubject,

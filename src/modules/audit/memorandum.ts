@@ -17,12 +17,12 @@ import {
   type BuiltDocument,
   type DocumentBody,
   type DocumentTemplate,
+  loadBodyWithCustomWording,
   type RequireAuthor,
-  rewordedBody,
   type Wording,
 } from '#services/documents'
 import type {Day} from '#thai'
-import {chiefAuditorName} from './chief-auditor.store.ts'
+import {findChiefAuditorName} from './chief-auditor.store.ts'
 
 type MemorandumContent = Pick<ApprovalRequest, 'unitId' | 'title' | 'document' | 'wording'>
 type MemorandumOptions = {
@@ -90,7 +90,7 @@ export const applyOfficeWording = async (
   {document, wording}: {document: DocumentBody; wording: Wording},
   subjectId: string,
   requestId?: string,
-): Promise<DocumentBody> => (await rewordedBody(db, wording, subjectId, {requestId})) ?? document
+): Promise<DocumentBody> => (await loadBodyWithCustomWording(db, wording, subjectId, {requestId})) ?? document
 
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
 
@@ -104,7 +104,7 @@ export async function buildMemoToGovernor(
   const names = await loadOfficeNames(deps, db, unitId, day)
   const from = await loadLetterhead(deps, db, unitId, day)
   const sheet = buildMemorandumModel({title, day, to: formatOfficePosition('governor', names), from, document, letter})
-  signerName ??= await chiefAuditorName(db, unitId, day)
+  signerName ??= await findChiefAuditorName(db, unitId, day)
   const model = {...sheet, signer: formatOfficePosition('unit-head', names), signerName, back}
   return {model, wording, named: [{kind: 'Unit', id: unitId, name: from}]}
 }

@@ -13,9 +13,9 @@ import {listLongTermPlansCoveringYear} from './planning/long-term-plan/long-term
 import {findAnnualPlanByYear, listAnnualPlanEditions} from './planning/plan/annual-audit-plan.store.ts'
 import {fiscalYearBeingPlanned, planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
 import {listPlanEditionItems} from './planning/plan/plan-item.store.ts'
-import {riskPath, unscoredAreasWarning} from './planning/risk/risk-assessment.ts'
+import {formatUnscoredAreasWarning, riskPath} from './planning/risk/risk-assessment.ts'
 import {readUniverseFilter, universePath} from './planning/universe/auditable.ts'
-import {yearLinks} from './planning/universe/universe.page.ts'
+import {buildFiscalYearTabs} from './planning/universe/universe.page.ts'
 import type {AnnualAuditPlanTable, AuditCharterTable, PlanEditionTable, RiskAssessmentTable} from './tables.ts'
 
 type OverviewData = {
@@ -51,7 +51,7 @@ function overviewPage(read: OverviewData, {ability, lang, today, t}: PageReader)
       ? t('audit.overview.approved', {day: approved})
       : t(left >= 0 ? 'audit.overview.due' : 'audit.overview.late', {day: due, count: Math.abs(left)}),
     ...auditTabs('overview', ability, t),
-    years: yearLinks(auditPath, year, read.years),
+    years: buildFiscalYearTabs(auditPath, year, read.years),
     progress: {
       id: 'planned',
       label: t('audit.overview.progress', {count: done, of: steps.length}),
@@ -90,7 +90,7 @@ function buildPlanningSteps(read: OverviewData, lang: PageReader['lang'], t: Tra
       concluded !== null && assessed === things,
       `${riskPath}?year=${year}`,
       concluded
-        ? [t('audit.overview.concluded', {day: concluded}), unscoredAreasWarning(assessment, t)]
+        ? [t('audit.overview.concluded', {day: concluded}), formatUnscoredAreasWarning(assessment, t)]
             .filter(Boolean)
             .join(' · ')
         : t('audit.risk.progress', {count: assessed, of: things}),

@@ -1,9 +1,9 @@
 // Finds the audit unit that a user works for. A province has one audit unit.
 import {type Ability, type Action, cached, can, canSome, type Reader, type Subject} from '#core'
 import {forbidden, Refusal} from '#lib'
-import {type AuditUnit, auditUnits} from './planning/auditor/auditor.store.ts'
+import {type AuditUnit, listOpenAuditUnits} from './planning/auditor/auditor.store.ts'
 
-const openUnits = cached(auditUnits)
+const openUnits = cached(listOpenAuditUnits)
 
 /** Lists the open audit units in which the user may perform `action` on `subject`. */
 export async function listOwnAuditUnits<S extends Subject>(
@@ -31,6 +31,7 @@ export async function requireOwnAuditUnit<S extends Subject>(
   if (unit) return unit
   if (!canSome(ability, action, subject)) throw forbidden('audit.problem.noUnit')
   const detail = canSome(ability, 'read', 'Unit') ? {remedy: {label: 'auditPaper.units', href: '/personnel/units'}} : {}
-  const key = (await auditUnits(db)).length > 0 ? 'audit.problem.roleElsewhere' : 'auditPaper.problem.noAuditUnit'
+  const key =
+    (await listOpenAuditUnits(db)).length > 0 ? 'audit.problem.roleElsewhere' : 'auditPaper.problem.noAuditUnit'
   throw new Refusal('forbidden', {key}, [], detail)
 }

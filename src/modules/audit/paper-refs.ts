@@ -8,9 +8,9 @@ import {
   decisionPath,
   listRecordDecisions,
 } from '#services/approvals'
-import {draftCallout} from '#services/documents'
+import {buildDraftLinksNotice} from '#services/documents'
 
-export type ApprovalRef = {
+export type ApprovalRequestSummary = {
   href: string
   title: string
   state: DecisionTable['state']
@@ -18,7 +18,11 @@ export type ApprovalRef = {
   closedOn: string | null
 }
 
-export async function listApprovalRefs(db: Reader, subject: string, id: string): Promise<ApprovalRef[]> {
+export async function listApprovalRequestSummaries(
+  db: Reader,
+  subject: string,
+  id: string,
+): Promise<ApprovalRequestSummary[]> {
   const rows = await listRecordDecisions(db, subject, id)
   return rows.map((row) => ({
     href: decisionPath(row.id),
@@ -30,7 +34,7 @@ export async function listApprovalRefs(db: Reader, subject: string, id: string):
 }
 
 /** Builds a notice, with a link to the reason, if a draft's latest approval request was returned. */
-export function returnedDraftNotice([latest]: ApprovalRef[], isDraft: boolean, t: Translate) {
+export function buildReturnedDraftNotice([latest]: ApprovalRequestSummary[], isDraft: boolean, t: Translate) {
   if (!isDraft || latest?.state !== 'returned') return null
   return {
     tone: 'attention',
@@ -46,7 +50,7 @@ export function returnedDraftNotice([latest]: ApprovalRef[], isDraft: boolean, t
  * @param documentName the document's name in the wording editor
  * @param hasDraft whether the record has a draft whose wording can be edited
  */
-export const auditProposalForm = <R extends {id: string}>(
+export const buildAuditApprovalRequestForm = <R extends {id: string}>(
   {routes, href, printed}: ApprovalKind,
   documentName: string,
   nameOf: (record: R, t: Translate) => string,
@@ -58,7 +62,7 @@ export const auditProposalForm = <R extends {id: string}>(
     lead: t('audit.propose.lead'),
     verb: t('audit.propose.submit'),
     callout: hasDraft(record)
-      ? draftCallout(
+      ? buildDraftLinksNotice(
           t,
           documentName,
           record.id,

@@ -4,7 +4,7 @@ import {type Ability, can, type Deps, type Module, translator} from '#core'
 import {findOpenDecision, findVisibleDecision} from '#services/approvals'
 import type {Lang} from '#thai'
 import {engagementById, isDroppedFromPlan} from './fieldwork/engagement/engagement.store.ts'
-import {lateAnswerWarnings} from './fieldwork/report/report-since.page.ts'
+import {buildLateResponseWarnings} from './fieldwork/report/report-since.page.ts'
 import {longTermPlanById} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {filterClosedAgencyItems} from './planning/long-term-plan/long-term-audit-plan.ts'
 import {listLongTermItems} from './planning/long-term-plan/long-term-item.store.ts'
@@ -37,7 +37,7 @@ const warningsBySubject: Record<string, (deps: Deps, id: string, reader: Warning
     return [
       ...((await isDroppedFromPlan(db, id)) ? [t('engagement.notice.dropped')] : []),
       ...(agencyClosedOn === null ? [] : [t('engagement.notice.agencyClosed', {name})]),
-      ...(readsRequest ? await lateAnswerWarnings(db, engagement, t) : []),
+      ...(readsRequest ? await buildLateResponseWarnings(db, engagement, t) : []),
     ]
   },
 }

@@ -1,6 +1,6 @@
-import {listEarliestDates, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 
-export const auditRecordsStartSource: RecordSource = {
+export const earliestAuditDatesSource: RecordKeepingStartSource = {
   setting: 'records.audit',
   firstDays: async (db) => [
     ...(await listEarliestDates(db.selectFrom('annualAuditPlan'), 'approvedOn')),

@@ -12,7 +12,12 @@ import {annualReports} from './follow-up/annual-report/annual-report.store.ts'
 import {findings} from './follow-up/finding/finding.store.ts'
 import {followUpRecords} from './follow-up/finding/follow-up/follow-up.record.ts'
 import {tortRecords} from './follow-up/tort/tort.store.ts'
-import {auditorNames, auditUnitNames, visibleAuditorIds, visibleAuditUnitIds} from './planning/auditor/auditor.store.ts'
+import {
+  loadAuditorNames,
+  loadAuditUnitNames,
+  visibleAuditorIds,
+  visibleAuditUnitIds,
+} from './planning/auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from './planning/auditor/auditor.ts'
 import {charters} from './planning/charter/audit-charter.store.ts'
 import {longTermPlans} from './planning/long-term-plan/long-term-audit-plan.store.ts'
@@ -39,13 +44,13 @@ export const records: Record<string, RecordKind> = {
     label: 'audit.record.auditor',
     readable: (db, ability) => (canSome(ability, 'read', 'Auditor') ? visibleAuditorIds(db, ability) : null),
     href: auditorPath,
-    names: auditorNames,
+    names: loadAuditorNames,
   },
   AuditUnit: {
     label: 'audit.record.unit',
     readable: (db, ability) => (canSome(ability, 'read', 'AuditUnit') ? visibleAuditUnitIds(db, ability) : null),
     href: () => auditorsPath,
-    names: auditUnitNames,
+    names: loadAuditUnitNames,
   },
   ...procedureTemplates.record,
   ...matrixTemplates.record,

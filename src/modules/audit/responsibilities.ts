@@ -113,7 +113,7 @@ const plannedAudit: ResponsibilityKind = {
   pass: act.handOverApprovedPlanItem,
   back: {
     of: async (db, {officialId}) =>
-      (await store.listAuditorOpenedItems(db, officialId)).map(toPlannedItemResponsibility),
+      (await store.listAuditorPlanItemsWithEngagement(db, officialId)).map(toPlannedItemResponsibility),
     pass: act.restoreApprovedPlanItem,
   },
 }

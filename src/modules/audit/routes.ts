@@ -20,7 +20,7 @@ import {fieldworkRoutes} from './fieldwork/stage/fieldwork.routes.ts'
 import {preparationRoutes} from './fieldwork/stage/preparation.routes.ts'
 import {reportingRoutes} from './fieldwork/stage/reporting.routes.ts'
 import {responsesRoutes} from './fieldwork/stage/responses.routes.ts'
-import {auditorKinRoutes} from './fieldwork/team/auditor-kin.routes.ts'
+import {auditorRelativeRoutes} from './fieldwork/team/auditor-kin.routes.ts'
 import {teamRoutes} from './fieldwork/team/team.routes.ts'
 import {annualReportRoutes} from './follow-up/annual-report/annual-report.routes.ts'
 import {auditeeRoutes} from './follow-up/auditee/notice.routes.ts'
@@ -31,7 +31,7 @@ import {findingEditionRoutes} from './follow-up/finding/edition/edition.routes.t
 import {findingRoutes} from './follow-up/finding/finding.routes.ts'
 import {followUpRoutes} from './follow-up/finding/follow-up/follow-up.routes.ts'
 import {followUpReportRoutes} from './follow-up/finding/follow-up-report/follow-up-report.routes.ts'
-import {otherFindingRoutes} from './follow-up/finding/others/others.routes.ts'
+import {externalFindingRoutes} from './follow-up/finding/others/others.routes.ts'
 import {urgentReportRoutes} from './follow-up/finding/urgent/urgent.routes.ts'
 import {referralRoutes} from './follow-up/referral/referral.routes.ts'
 import {tortRoutes} from './follow-up/tort/tort.routes.ts'
@@ -83,7 +83,7 @@ export const routes: DefinePages = (router, deps) => {
   scheduleRoutes(router, deps)
   documentRequestRoutes(router, deps)
   findingsBoardRoutes(router, deps)
-  otherFindingRoutes(router, deps)
+  externalFindingRoutes(router, deps)
   tortRoutes(router, deps)
   followUpReportRoutes(router, deps)
   followUpRoutes(router, deps)
@@ -103,6 +103,6 @@ export const routes: DefinePages = (router, deps) => {
   distributionRoutes(router, deps)
   annualReportRoutes(router, deps)
   teamRoutes(router, deps)
-  auditorKinRoutes(router, deps)
+  auditorRelativeRoutes(router, deps)
   analysisRoutes(router, deps)
 }

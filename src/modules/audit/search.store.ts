@@ -3,8 +3,8 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
 import {createIndexedSource, parseSearchCursor, type SearchSource} from '#services/search'
-import {bangkokDay, searchText} from '#thai'
-import {agencyColumns, withAgency} from './agency.store.ts'
+import {bangkokDay, buildNormalisedSearchText} from '#thai'
+import {agencyColumns, withAgencyName} from './agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
 import {workingPaperPath} from './fieldwork/paper/working-paper.ts'
 import {distributionPath} from './fieldwork/report/distribution.ts'
@@ -37,7 +37,7 @@ const findings = createIndexedSource({
   show: (row, ability) => ({
     href: findingHref(row, ability),
     title: row.title,
-    under: withAgency(row).agencyName,
+    under: withAgencyName(row).agencyName,
   }),
 })
 
@@ -47,7 +47,9 @@ const findings = createIndexedSource({
  */
 function bodiesNamedBy(words: readonly string[]) {
   return externalFindingSources.flatMap((source) => {
-    const name = searchText(...(['th', 'en'] as const).map((lang) => translator(lang)(`followUp.source.${source}`)))
+    const name = buildNormalisedSearchText(
+      ...(['th', 'en'] as const).map((lang) => translator(lang)(`followUp.source.${source}`)),
+    )
     const remaining = words.filter((word) => !name.includes(word))
     return source !== 'other' && remaining.length < words.length ? [{source, remaining}] : []
   })
@@ -90,7 +92,7 @@ const findingsByBody: SearchSource = {
     return rows.map((row) => ({
       href: findingHref(row, ability),
       title: row.title,
-      under: `${withAgency(row).agencyName} · ${t(`followUp.source.${row.source}`)}`,
+      under: `${withAgencyName(row).agencyName} · ${t(`followUp.source.${row.source}`)}`,
       day: row.onDay,
       place: row.onDay + row.id,
     }))
@@ -120,7 +122,7 @@ const engagements = createIndexedSource({
   show: (row, ability) => ({
     href: (can(ability, 'read', 'Engagement', row) ? engagementPath : noticePath)(row.id),
     title: row.title,
-    under: `${withAgency(row).agencyName} · ${row.fiscalYear}`,
+    under: `${withAgencyName(row).agencyName} · ${row.fiscalYear}`,
   }),
 })
 

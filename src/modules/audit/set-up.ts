@@ -12,10 +12,10 @@ import {universeYearPath} from './planning/universe/auditable.ts'
 const remedy = {label: 'auditStart.auditors.label', href: auditorsPath}
 
 /** Builds the error for an account that has an auditor's role but is not linked to an official. */
-export const unlinkedAccountRefusal = (key: string) => new Refusal('forbidden', {key}, [], {remedy})
+export const buildAccountWithoutOfficialError = (key: string) => new Refusal('forbidden', {key}, [], {remedy})
 
 /** Builds a form's `requireOpen` check, which fails if the audit unit has no auditors to choose from. */
-export const requireAuditors =
+export const createHasAuditorsCheck =
   ({db}: Deps) =>
   async (_: unknown, {state}: Ctx): Promise<void> => {
     const {ability} = state.caller
@@ -24,8 +24,8 @@ export const requireAuditors =
   }
 
 /** Builds a refusal's `detail` with a link to the plan page at `href`, where the user can fix the plan's items. */
-export const planItemsRemedy = (href: string) => ({remedy: {label: 'auditStart.toItems', href}})
+export const buildFixPlanItemsHint = (href: string) => ({remedy: {label: 'auditStart.toItems', href}})
 
-export const universeRemedy = (year: number) => ({
+export const buildFixAuditUniverseHint = (year: number) => ({
   remedy: {label: 'auditStart.universe.label', href: universeYearPath(year)},
 })

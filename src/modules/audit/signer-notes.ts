@@ -8,7 +8,7 @@ import type {Ctx} from '#web'
  * Converts warnings into notes for the person who signs a document. Each note has one text in the user's language for
  * the screen, and one in Thai for printing.
  */
-export async function notesForSigner(
+export async function buildNotesForSigner(
   {state: {lang}}: Ctx,
   warningsIn: (t: Translate, lang: Lang) => string[] | Promise<string[]>,
 ): Promise<DocumentNote[]> {
@@ -22,7 +22,7 @@ export async function notesForSigner(
  * by a placeholder.
  */
 export const loadRecordWarningNotes = (ctx: Ctx, deps: Deps, subject: string, id: string): Promise<DocumentNote[]> =>
-  notesForSigner(ctx, async (t, lang) => {
+  buildNotesForSigner(ctx, async (t, lang) => {
     const {caller} = ctx.state
     const warnings = await Promise.all(
       listEnabledModules(deps, caller).map((each) => each.recordWarnings?.(deps, caller, {subject, id}, {lang}) ?? []),
@@ -33,5 +33,5 @@ export const loadRecordWarningNotes = (ctx: Ctx, deps: Deps, subject: string, id
 type Callout = {title: string | null; text?: string | null; items?: readonly {text: string}[]}
 
 /** Returns the lines of a page's callout as plain text. */
-export const calloutLines = (callout: Callout | null): string[] =>
+export const calloutToTextLines = (callout: Callout | null): string[] =>
   [callout?.title, callout?.text, ...(callout?.items ?? []).map(({text}) => text)].flatMap((line) => line || [])

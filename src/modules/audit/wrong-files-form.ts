@@ -12,10 +12,10 @@ const fields = {
   reason: correctionReason,
 }
 
-export type WrongFilesInput = Input<typeof fields>
+export type MistakenFileRemovalInput = Input<typeof fields>
 
 /** The part of a form that deletes files which an agency sent by mistake. */
-export const wrongFilesForm = <R>(filesOf: (record: R) => Promise<{id: string; name: string}[]>) => ({
+export const buildMistakenFileRemovalForm = <R>(filesOf: (record: R) => Promise<{id: string; name: string}[]>) => ({
   async requireOpen(record: R) {
     if ((await filesOf(record)).length === 0) throw conflict('auditCorrection.problem.noFiles')
   },

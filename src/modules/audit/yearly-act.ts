@@ -5,9 +5,9 @@ import {invalid} from '#lib'
 import {oldestOverdueYear, type YearlyDutyRef} from '#modules/compliance'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, withQuery} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
-export const countedYearField = field.integer(2500, 2700, {
+export const dutyFiscalYearField = field.integer(2500, 2700, {
   label: 'audit.yearlyAct.year',
   help: 'audit.yearlyAct.yearHelp',
   optional: true,
@@ -31,10 +31,12 @@ type StatedAct = {dateField: string; day: Day; fiscalYear: number | null}
  * Validates the date on which a yearly duty was performed, and the fiscal year whose requirement it fulfils.
  * @throws Refusal invalid if the date is in the future, or before that fiscal year
  */
-export function validateYearlyAct({today}: Tx, {dateField, day, fiscalYear}: StatedAct): void {
+export function validateYearlyDutyDate({today}: Tx, {dateField, day, fiscalYear}: StatedAct): void {
   const problems = [
-    ...(day > today ? [problemAt(dateField, 'audit.problem.notYet')] : []),
-    ...(fiscalYear && fiscalYear > fiscalYearOf(day) ? [problemAt('fiscalYear', 'audit.yearlyAct.beforeYear')] : []),
+    ...(day > today ? [buildFieldError(dateField, 'audit.problem.notYet')] : []),
+    ...(fiscalYear && fiscalYear > fiscalYearOf(day)
+      ? [buildFieldError('fiscalYear', 'audit.yearlyAct.beforeYear')]
+      : []),
   ]
   if (problems.length > 0) throw invalid(problems)
 }
@@ -44,19 +46,23 @@ export function validateYearlyAct({today}: Tx, {dateField, day, fiscalYear}: Sta
  * fulfils. This is the year that the user entered, or else the oldest year for which the duty is overdue, or else the
  * year in which it was performed.
  */
-export async function resolveCountedYear(tx: Tx, deps: Deps, owed: YearlyDutyRef, act: StatedAct): Promise<number> {
-  validateYearlyAct(tx, act)
+export async function resolveDutyFiscalYear(tx: Tx, deps: Deps, owed: YearlyDutyRef, act: StatedAct): Promise<number> {
+  validateYearlyDutyDate(tx, act)
   return act.fiscalYear ?? (await oldestOverdueYear({...deps, db: tx.db}, owed, act.day)) ?? fiscalYearOf(act.day)
 }
 
 /** Adds a fiscal year to a form's path, so that the form preselects it. */
-export const withCountedYear = (path: string, year: number): string => withQuery(path, {year: String(year)})
+export const addFiscalYearToPath = (path: string, year: number): string => withQuery(path, {year: String(year)})
 
 /**
  * Returns the fiscal year to preselect in a form that records a yearly duty. This is the year in the query string (at
  * most the current year), or else the oldest year for which the duty `owed` is overdue.
  */
-export async function suggestCountedYear(deps: Deps, owed: YearlyDutyRef | null, {year = ''}: Record<string, string>) {
+export async function suggestDutyFiscalYear(
+  deps: Deps,
+  owed: YearlyDutyRef | null,
+  {year = ''}: Record<string, string>,
+) {
   const today = deps.clock.today()
   const suggested = /^\d{4}$/.test(year)
     ? Math.min(Number(year), fiscalYearOf(today))

@@ -1,10 +1,10 @@
 import type {DefineAbilities} from '#core'
 import {
   barredItemsKey,
-  barredOriginsKey,
   barredProjectsKey,
-  entrustedItemsKey,
-  entrustedMeetingsKey,
+  chairManagedItemsKey,
+  chairManagedMeetingsKey,
+  itemsWithHiddenFollowUpKey,
   secretPaperItemsKey,
 } from './ties.ts'
 
@@ -74,9 +74,9 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('comment', 'Minutes', {...own, state: 'sent'})
     for (const subject of oversight) allow('read', subject, own)
   }
-  const entrusted = tied(entrustedItemsKey)
+  const entrusted = tied(chairManagedItemsKey)
   if (entrusted.length > 0) {
-    allow(['read', 'edit'], 'Meeting', {id: {$in: tied(entrustedMeetingsKey)}})
+    allow(['read', 'edit'], 'Meeting', {id: {$in: tied(chairManagedMeetingsKey)}})
     allow(['read', 'edit'], 'AgendaItem', {id: {$in: entrusted}})
     allow('read', 'Reading', {subject: 'AgendaItem', subjectId: {$in: entrusted}})
     allow(['read', 'edit'], 'Resolution', {itemId: {$in: entrusted}})
@@ -89,6 +89,6 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
   // A follow-up agenda item reports the responses to the tasks of an earlier resolution. A member who is recused from
   // that item may not see those responses on the resolution either, but may still read the resolution itself.
-  forbid('follow', 'Resolution', {itemId: {$in: tied(barredOriginsKey)}})
+  forbid('follow', 'Resolution', {itemId: {$in: tied(itemsWithHiddenFollowUpKey)}})
   forbid('follow', 'OversightProject', {id: {$in: tied(barredProjectsKey)}})
 }

@@ -1,7 +1,7 @@
 // The compliance duties on how often a committee must meet. Periods that start before the office's records begin are
 // not checked.
 import type {Reader} from '#core'
-import type {ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreachContext} from '#core/rules'
 import {type DutyPeriodData, defineCalendarDuty} from '#modules/compliance'
 import {committeesPath} from './committee/committee.ts'
 import {meetingsPath, pastMeetingPath} from './meeting/meeting.ts'
@@ -30,7 +30,7 @@ const meetingDutyBase = {
   href: () => committeesPath,
   // Once the period in which the committee had to meet is over, planning a new meeting cannot fix the breach. The user
   // is sent instead to the form for entering a meeting that was held but never recorded.
-  form: ({endsOn}: {endsOn: string}, _fact: string, {deps}: ResolvingFormContext) =>
+  form: ({endsOn}: {endsOn: string}, _fact: string, {deps}: FormToFixBreachContext) =>
     endsOn < deps.clock.today() ? pastMeetingPath : `${meetingsPath}/new`,
 } as const
 

@@ -1,14 +1,14 @@
 // The API description of the list of meetings.
 import {
   type ApiListDescription,
-  arrangementQuery,
   badge,
+  buildOptionalPathSchema,
   day,
   href,
   id,
-  linkTo,
   opaqueObjects,
   pickListFields,
+  sortAndCountQueryParams,
   text,
   year,
 } from '#services/api'
@@ -18,7 +18,7 @@ export const lists: Record<string, ApiListDescription> = {
   [meetingsPath]: {
     summary: 'Meetings, the latest first',
     place: 'before',
-    query: {committee: id, year, ...arrangementQuery},
+    query: {committee: id, year, ...sortAndCountQueryParams},
     item: {
       id,
       href,
@@ -31,7 +31,7 @@ export const lists: Record<string, ApiListDescription> = {
     },
     page: {
       ...pickListFields('first', 'pager', 'lead', 'add', 'chips', 'clear', 'arrangement', 'counts'),
-      addPast: linkTo('the form for a meeting from paper'),
+      addPast: buildOptionalPathSchema('the form for a meeting from paper'),
       coming: opaqueObjects.describe('On the first page the next three meetings, as items with `days` in words.'),
       committees: opaqueObjects.describe('A link for each committee.'),
       committeesLabel: text.describe('The heading of `committees`.'),

@@ -1,9 +1,9 @@
 import {type Ability, canSome} from '#core'
-import type {FirstSteps} from '#services/tasks'
+import type {SetupChecklist} from '#services/tasks'
 import {committeesPath} from './committee/committee.ts'
 import {meetingsPath} from './meeting/meeting.ts'
 
-const steps: FirstSteps['steps'] = [
+const steps: SetupChecklist['steps'] = [
   {
     messages: 'committeeStart.committee',
     href: `${committeesPath}/new`,
@@ -17,5 +17,5 @@ const steps: FirstSteps['steps'] = [
   {messages: 'committeeStart.meeting', href: meetingsPath, doneBy: (db) => db.selectFrom('meeting').select('id')},
 ]
 
-export const firstSteps = async (ability: Ability): Promise<FirstSteps | null> =>
+export const firstSteps = async (ability: Ability): Promise<SetupChecklist | null> =>
   canSome(ability, 'edit', 'Committee') ? {title: 'committeeStart.title', steps} : null

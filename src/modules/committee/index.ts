@@ -4,12 +4,12 @@ import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {abilities} from './abilities.ts'
 import {agendaItems} from './agenda/agenda-item.store.ts'
-import {agendaItemSubject, readEnclosuresJob} from './agenda/agenda-item.ts'
+import {agendaItemSubject, renderEnclosuresJobName} from './agenda/agenda-item.ts'
 import {enclosureDownloadName} from './agenda/download-name.ts'
 import {scheduleEnclosureRendering} from './agenda/enclosure.ts'
 import {libreOfficeCheck} from './agenda/enclosure-check.ts'
 import {privateNoteRecord} from './agenda/item-note.store.ts'
-import {syncAgendaAttachments, upgradeAttachments} from './agenda/upgrade-papers.ts'
+import {repairLegacyAgendaAttachments, syncAgendaAttachments} from './agenda/upgrade-papers.ts'
 import {assignmentAbilities, loadAssignmentAccessLists} from './assignment/assignment.abilities.ts'
 import {assignmentRecords} from './assignment/assignment.store.ts'
 import {assignmentsPath, oversightLetterSubject, resolutionTaskSubject} from './assignment/assignment.ts'
@@ -17,12 +17,12 @@ import {committeeCalendarEntries} from './calendar.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
-import {committeesPath, syncSeatAccessJob} from './committee/committee.ts'
+import {committeesPath, memberAccessSyncJobName} from './committee/committee.ts'
 import {scheduleSeatAccessSync, syncAllSeatAccess} from './committee/member-access.actions.ts'
 import {firstSteps} from './first-steps.ts'
 import {createFollowUpListener} from './follow-up/follow-up.listener.ts'
 import {buildMembersImport} from './from-paper/member-import.actions.ts'
-import {resolutionsIntake} from './from-paper/resolution-import.actions.ts'
+import {buildResolutionsImport} from './from-paper/resolution-import.actions.ts'
 import {archiveChangedAgenda} from './meeting/agenda-archive.ts'
 import {loadMeetingBriefing} from './meeting/briefing.ts'
 import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
@@ -36,16 +36,16 @@ import {memberProposalRecord} from './offer/proposal.store.ts'
 import {handleOrderSecrecyEvents} from './offer/secret-order.ts'
 import {oversightRecords, visitRemarkRecord} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
-import {numberChangedPack, readNewEnclosures} from './pack/pack.jobs.ts'
+import {renderPendingEnclosures, renumberMeetingPackPages} from './pack/pack.jobs.ts'
 import {schedulePackNumbering} from './pack/pack.listener.ts'
-import {numberPackJob} from './pack/pack.ts'
+import {packPageNumberingJobName} from './pack/pack.ts'
 import {panels} from './panels.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
 import {taskSources} from './task-sources.ts'
-import {loadCommitteeActorLinks} from './ties.ts'
+import {loadCommitteeAccessLists} from './ties.ts'
 
 export {matchInterestConflicts} from './agenda/recusal.ts'
 export {committeesOfKind, findCommitteeName, listRecentHeldMeetings} from './committee-lookup.store.ts'
@@ -55,8 +55,8 @@ export {
   addMatterParties,
   listMatterRecipients,
   makeMatterSecret,
-  offerSecretMatter,
   placeOfferWithoutSecretary,
+  proposeSecretAgendaItem,
   withdrawOfferedMatter,
 } from './offer/source.actions.ts'
 export {
@@ -82,7 +82,7 @@ export const committee: Module = {
   },
   scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
   ties: async (...args) => ({
-    ...(await loadCommitteeActorLinks(...args)),
+    ...(await loadCommitteeAccessLists(...args)),
     ...(await loadAssignmentAccessLists(...args)),
   }),
   pages: {
@@ -102,13 +102,13 @@ export const committee: Module = {
     ...assignmentRecords,
   },
   paperActs: {
-    'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingHeldAct,
+    'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingOnPaperHandler,
     'resolution-taken': async () => ({label: 'event.committee.resolution.taken', subject: resolutionSubject}),
-    'resolution-answered': async () => (await import('./register/register.actions.ts')).resolutionAnswerPaperAct,
+    'resolution-answered': async () => (await import('./register/register.actions.ts')).resolutionAnswerOnPaperHandler,
   },
   imports: {
     'committee-members': buildMembersImport,
-    'committee-resolutions': resolutionsIntake,
+    'committee-resolutions': buildResolutionsImport,
   },
   search: {
     hears: [meetingSubject, agendaItemSubject, 'Committee', resolutionSubject, 'OversightProject'],
@@ -141,15 +141,15 @@ export const committee: Module = {
     (await import('./oversight/letter.paper.ts')).oversightLetterTemplate,
   ],
   dispatches: {
-    [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,
-    [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
+    [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingEmailSource,
+    [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionEmailSource,
   },
   healthChecks: {libreoffice: libreOfficeCheck},
   jobs: {
-    [numberPackJob]: numberChangedPack,
-    [syncSeatAccessJob]: syncAllSeatAccess,
-    [readEnclosuresJob]: readNewEnclosures,
-    'committee.upgrade-papers': upgradeAttachments,
+    [packPageNumberingJobName]: renumberMeetingPackPages,
+    [memberAccessSyncJobName]: syncAllSeatAccess,
+    [renderEnclosuresJobName]: renderPendingEnclosures,
+    'committee.upgrade-papers': repairLegacyAgendaAttachments,
     'committee.keep-sent-minutes': archiveSentMinutes,
   },
   nav: [

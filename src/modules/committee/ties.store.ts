@@ -55,7 +55,7 @@ export async function listItemsBarredToSeat(
     accountId === null ? [] : secretaryRecusalsQuery(db, {accountId}),
   ])
   const recused = await withEarlierItemIds(db, new Set(found.flat().map(({itemId}) => itemId)))
-  const fromPaper = await listSecretPaperItems(db, {committeeIds: [seat.committeeId]})
+  const fromPaper = await listSecretItemsFromPaperMinutes(db, {committeeIds: [seat.committeeId]})
   return withFollowUpItemIds(db, [...recused, ...fromPaper.map((item) => item.id)])
 }
 
@@ -80,7 +80,7 @@ export async function findRestrictedItemIds(
  * Lists the IDs of the items hidden from a task's owner, who need not be a member: items that name the owner, or from
  * which the owner is recused.
  */
-export async function listItemsBarredToOwner(db: Reader, actor: Actor): Promise<string[]> {
+export async function listItemsHiddenFromTaskOwner(db: Reader, actor: Actor): Promise<string[]> {
   const seats = hasRole(actor, 'committee-member') ? await seatsOfActor(db, actor) : []
   const naming = actor.officialId === null ? [] : await itemsNamingOfficialQuery(db, {officialId: actor.officialId})
   return withFollowUpItemIds(db, [
@@ -108,7 +108,7 @@ const followedUpBy = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =
 )
 
 /** Returns the IDs of the decided items whose tasks the given items follow up. */
-export const itemsFollowedUpBy = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
+export const listFollowedUpItemIds = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
   ids.length === 0 ? [] : (await followedUpBy(db, {ids})).flatMap(({sourceId}) => sourceId ?? [])
 
 const projectsOfFollowUps = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
@@ -120,7 +120,7 @@ const projectsOfFollowUps = cachedQuery((db: Reader, {ids}: {ids: readonly strin
 )
 
 /** The projects under oversight whose letters these items follow up. */
-export const projectsFollowedUpBy = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
+export const listFollowedUpProjectIds = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
   ids.length === 0 ? [] : (await projectsOfFollowUps(db, {ids})).map(({projectId}) => projectId)
 
 const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
@@ -184,22 +184,23 @@ export async function listItemsManagedByChair(
  * Lists the secret agenda items of these committees whose recusals are unknown. These are items copied from paper
  * minutes, and follow-up items whose original agenda item has been removed.
  */
-export const listSecretPaperItems = cachedQuery((db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
-  db
-    .selectFrom('meeting')
-    .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
-    .select('agendaItem.id')
-    .where('meeting.committeeId', 'in', committeeIds)
-    .where('meeting.secret', '=', 1)
-    .where('agendaItem.secrecy', '<>', 'open')
-    .unionAll(
-      db
-        .selectFrom('agendaItem')
-        .leftJoin('agendaItem as origin', 'origin.id', 'agendaItem.sourceId')
-        .select('agendaItem.id')
-        .where('agendaItem.committeeId', 'in', committeeIds)
-        .where('agendaItem.sourceSubject', '=', 'AgendaItem')
-        .where('agendaItem.secrecy', '<>', 'open')
-        .where('origin.id', 'is', null),
-    ),
+export const listSecretItemsFromPaperMinutes = cachedQuery(
+  (db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
+    db
+      .selectFrom('meeting')
+      .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
+      .select('agendaItem.id')
+      .where('meeting.committeeId', 'in', committeeIds)
+      .where('meeting.secret', '=', 1)
+      .where('agendaItem.secrecy', '<>', 'open')
+      .unionAll(
+        db
+          .selectFrom('agendaItem')
+          .leftJoin('agendaItem as origin', 'origin.id', 'agendaItem.sourceId')
+          .select('agendaItem.id')
+          .where('agendaItem.committeeId', 'in', committeeIds)
+          .where('agendaItem.sourceSubject', '=', 'AgendaItem')
+          .where('agendaItem.secrecy', '<>', 'open')
+          .where('origin.id', 'is', null),
+      ),
 )

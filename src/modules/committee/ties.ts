@@ -4,11 +4,11 @@
 import {type ActorLinks, hasRole, type LoadActorLinks} from '#core'
 import {pluckIds} from '#lib'
 import {
-  itemsFollowedUpBy,
+  listFollowedUpItemIds,
+  listFollowedUpProjectIds,
   listItemsBarredToActor,
   listItemsManagedByChair,
-  listSecretPaperItems,
-  projectsFollowedUpBy,
+  listSecretItemsFromPaperMinutes,
   seatsOfActor,
   withFollowUpItemIds,
 } from './ties.store.ts'
@@ -25,10 +25,10 @@ declare module '#core' {
 }
 
 export const barredItemsKey = 'committee.barred-items'
-export const barredOriginsKey = 'committee.barred-origins'
+export const itemsWithHiddenFollowUpKey = 'committee.barred-origins'
 export const barredProjectsKey = 'committee.barred-projects'
-export const entrustedItemsKey = 'committee.entrusted-items'
-export const entrustedMeetingsKey = 'committee.entrusted-meetings'
+export const chairManagedItemsKey = 'committee.entrusted-items'
+export const chairManagedMeetingsKey = 'committee.entrusted-meetings'
 export const secretPaperItemsKey = 'committee.secret-copies'
 
 /**
@@ -36,7 +36,7 @@ export const secretPaperItemsKey = 'committee.secret-copies'
  * recusal, and those that the user manages as chair in place of a recused secretary. Hidden items stay hidden whatever
  * other roles the user has.
  */
-export const loadCommitteeActorLinks: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
+export const loadCommitteeAccessLists: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const seats = await seatsOfActor(db, actor)
   const committeeIds = actor.grants.flatMap(({role, scopeId}) =>
@@ -45,14 +45,14 @@ export const loadCommitteeActorLinks: LoadActorLinks = async (db, actor): Promis
   const [barred, entrusted, secret] = await Promise.all([
     listItemsBarredToActor(db, actor, seats),
     hasRole(actor, 'committee-member') ? listItemsManagedByChair(db, seats) : [],
-    committeeIds.length > 0 ? listSecretPaperItems(db, {committeeIds}) : [],
+    committeeIds.length > 0 ? listSecretItemsFromPaperMinutes(db, {committeeIds}) : [],
   ])
   return {
     [barredItemsKey]: await withFollowUpItemIds(db, barred),
-    [barredOriginsKey]: await itemsFollowedUpBy(db, barred),
-    [barredProjectsKey]: await projectsFollowedUpBy(db, barred),
+    [itemsWithHiddenFollowUpKey]: await listFollowedUpItemIds(db, barred),
+    [barredProjectsKey]: await listFollowedUpProjectIds(db, barred),
     [secretPaperItemsKey]: await withFollowUpItemIds(db, pluckIds(secret)),
-    [entrustedItemsKey]: pluckIds(entrusted),
-    [entrustedMeetingsKey]: [...new Set(entrusted.map(({meetingId}) => meetingId))],
+    [chairManagedItemsKey]: pluckIds(entrusted),
+    [chairManagedMeetingsKey]: [...new Set(entrusted.map(({meetingId}) => meetingId))],
   }
 }

@@ -12,7 +12,7 @@ declare module '#core' {
  * The roles that can be responsible for the compliance of a type of record, such as the head of HR for personnel
  * records. A `RuleSubject` names its responsible role in `keeper`.
  */
-export const ruleKeeperRoles = [
+export const rolesResponsibleForRules = [
   'hr-head',
   'chief-auditor',
   'committee-secretary',
@@ -38,9 +38,9 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   if (has('governor', 'deputy-governor', 'head-of-office', 'chief-auditor', 'hr-head')) allow('read', 'Check')
   for (const role of new Set(actor.grants.map((grant) => grant.role)))
     allow('set', 'OfficeParameter', {keeper: role, unitId: {$in: units(role)}})
-  if (!has(...ruleKeeperRoles, ...overseers)) return
+  if (!has(...rolesResponsibleForRules, ...overseers)) return
   allow('run', 'Check')
   allow('read', 'RuleChange')
-  for (const keeper of ruleKeeperRoles) allow('edit', 'RuleChange', {keeper, unitId: {$in: units(keeper)}})
+  for (const keeper of rolesResponsibleForRules) allow('edit', 'RuleChange', {keeper, unitId: {$in: units(keeper)}})
   allow('edit', 'RuleChange', {unitId: {$in: provinces('head-of-office')}})
 }

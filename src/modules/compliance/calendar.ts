@@ -8,7 +8,7 @@ import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {listUpcomingRuleDeadlines} from './result-list.store.ts'
 import {listRuleSubjects} from './rule-subject.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 export async function listLegalDeadlineEntries(
   deps: Deps,
@@ -21,7 +21,11 @@ export async function listLegalDeadlineEntries(
   if (ownSubjects.length === 0) return []
   const subjects = ownSubjects.map(({subject}) => subject.name)
   const {rules} = currentRuleCatalogue(deps)
-  const found = await listUpcomingRuleDeadlines(deps.db, visibleResults(deps.db, deps, ability, subjects), days.to)
+  const found = await listUpcomingRuleDeadlines(
+    deps.db,
+    buildVisibleResultsCondition(deps.db, deps, ability, subjects),
+    days.to,
+  )
   return found.flatMap(({ruleId, day}): CalendarEntry[] => {
     const rule = rules.get(ruleId)
     if (!rule || day === null) return []

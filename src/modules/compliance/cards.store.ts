@@ -3,11 +3,11 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Reader, withoutIndex} from '#core'
 import type {Day} from '#thai'
 import {urgenciesOfOutcome} from './result.ts'
-import {notMissedCondition} from './result-list.store.ts'
+import {excludeGoodPracticeCondition} from './result-list.store.ts'
 import {ResultIdsCondition} from './visible-results.store.ts'
 
 const count = sql<number | string>`count(*)`.as('count')
-const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${notMissedCondition}`
+const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${excludeGoodPracticeCondition}`
 
 /**
  * Counts the breaches that are current or ended after a date, grouped by the dates on which they were found and ended.
@@ -19,7 +19,7 @@ export async function countBreachSpans(db: Reader, visible: Expression<SqlBool>,
       .selectFrom('ruleResult')
       .select(['asOf', count])
       .where(current instanceof ResultIdsCondition ? withoutIndex(isUrgent) : isUrgent)
-      .where(notMissedCondition)
+      .where(excludeGoodPracticeCondition)
       .where(current)
       .groupBy('asOf')
       .execute(),

@@ -1,28 +1,31 @@
 import {cached, type Deps, type Module, type SqlCondition, type Translate} from '#core'
-import {buildOverviewCard, type OverviewCard, unrecordedCard} from '#services/briefing'
+import {buildNoDataCard, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {addDays, type Day, formatNumber} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {buildBarChart, buildColumnChart, buildTrendChart} from '#web/charts'
 import {compliancePaths} from './addresses.ts'
 import {countBreachesByCheckedDay, countBreachSpans} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
-import {checkedDays} from './day-result.store.ts'
+import {listSeparatelyCheckedDates} from './day-result.store.ts'
 import {countForecastByWeek, listVisibleForecast} from './forecast/forecast.page.ts'
 import {defaultForecastDays} from './forecast/forecast.ts'
 import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
+import {buildVisibleCurrentResultsCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
 
 const weeksBack = 13
 
 const total = (rows: readonly {count: number | string}[]) => rows.reduce((sum, {count}) => sum + Number(count), 0)
 
 export const complianceOverviewCards: NonNullable<Module['overview']> = async (deps, reader) =>
-  canSeeAnyResults(deps.modules, reader.ability) ? resultCards(deps, reader) : []
+  canSeeAnyResults(deps.modules, reader.ability) ? loadComplianceResultCards(deps, reader) : []
 
-export async function resultCards(deps: Deps, {ability, today, lang, t}: PageReader): Promise<OverviewCard[]> {
+export async function loadComplianceResultCards(
+  deps: Deps,
+  {ability, today, lang, t}: PageReader,
+): Promise<OverviewCard[]> {
   const {db} = deps
   const breaches = {
     id: 'breaches',
@@ -30,7 +33,7 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
     href: withQuery(compliancePaths.results, outcomeFilterParams('breached')),
   }
   const {asOf, firstOn, forecastUntil} = await loadCheckState(db)
-  if (asOf === null) return [unrecordedCard(breaches, t('compliance.overview.never'), t)]
+  if (asOf === null) return [buildNoDataCard(breaches, t('compliance.overview.never'), t)]
   const until = addDays(today, defaultForecastDays)
   const coming =
     until <= (forecastUntil ?? '')
@@ -40,9 +43,9 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
           until,
         )
       : null
-  const current = await visibleCurrentResults(db, deps, ability)
+  const current = await buildVisibleCurrentResultsCondition(db, deps, ability)
   const counts = await countVisibleResults(db, deps, ability)
-  const past = await pastBreaches(db, visibleResults(db, deps, ability), current, firstOn ?? asOf, asOf)
+  const past = await pastBreaches(db, buildVisibleResultsCondition(db, deps, ability), current, firstOn ?? asOf, asOf)
   const breached = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
   const chart = buildTrendChart(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)
   return [
@@ -75,7 +78,7 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
  */
 const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
   const from = addDays(asOf, -7 * weeksBack)
-  const checked = (await checkedDays(db)).filter(({day}) => from <= day && day < firstOn)
+  const checked = (await listSeparatelyCheckedDates(db)).filter(({day}) => from <= day && day < firstOn)
   const ofDays = checked.length > 0 ? await countBreachesByCheckedDay(db, visible, from, firstOn) : []
   const spans = await countBreachSpans(db, visible, from, current)
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
@@ -89,7 +92,7 @@ const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondit
 
 type OutcomeCount = {name: string; label: string; count: number; href: string | null}
 
-export const outcomesCard = (outcomes: readonly OutcomeCount[], t: Translate): OverviewCard =>
+export const buildOutcomeCountsCard = (outcomes: readonly OutcomeCount[], t: Translate): OverviewCard =>
   buildOverviewCard({
     id: 'outcomes',
     title: t('overview.outcomes.title'),

@@ -17,7 +17,7 @@ const shippedCatalogueCache = new WeakMap<readonly Module[], OfficeCatalogue>()
  * The rules of law for the subjects that modules declare, read from `rules/` once.
  * @throws CatalogueError naming every wrong file and property
  */
-export function shippedCatalogue({modules}: {modules: readonly Module[]}): OfficeCatalogue {
+export function loadBuiltInRuleCatalogue({modules}: {modules: readonly Module[]}): OfficeCatalogue {
   const read = shippedCatalogueCache.get(modules)
   if (read) return read
   const subjects = listRuleSubjects(modules).map(({subject}) => subject)
@@ -33,7 +33,7 @@ const officeCatalogueCache = createObjectCache<object, OfficeCatalogue>(1)
 /** The shipped rules with the changes that the office has approved. */
 export function currentRuleCatalogue(deps: LawDeps): OfficeCatalogue {
   const {changes, today} = deps.officeLaw
-  const shipped = shippedCatalogue(deps)
+  const shipped = loadBuiltInRuleCatalogue(deps)
   return changes.length === 0
     ? shipped
     : officeCatalogueCache(changes, today, () => applyRuleChanges(shipped, changes, today))
@@ -47,7 +47,7 @@ export function ruleCitationOnDate(deps: LawDeps, ruleId: string, day: Day): Rul
   const wasThere = ({kind, approvedOn, recordedAt}: AppliedRuleChange) =>
     kind === 'add' || ((approvedOn ?? '') <= day && (!recordedAt || bangkokDay(recordedAt) <= day))
   const changes = deps.officeLaw.changes.filter((change) => change.ruleId === ruleId && wasThere(change))
-  const shipped = shippedCatalogue(deps)
+  const shipped = loadBuiltInRuleCatalogue(deps)
   return (changes.length === 0 ? shipped : applyRuleChanges(shipped, changes, day)).rules.get(ruleId)?.citation
 }
 
@@ -65,7 +65,7 @@ export function ruleCatalogueOnDate(deps: LawDeps, day: Day): OfficeCatalogue {
  * as it would be after the change. If the change removes its rule, the current catalogue is used, so that the rule can
  * still be looked up.
  */
-export function depsForChangeImpact(deps: Deps, change: AppliedRuleChange): Deps {
+export function withRulesForImpactPreview(deps: Deps, change: AppliedRuleChange): Deps {
   const trial = withTrialRuleChange(deps, change)
   return currentRuleCatalogue(trial).rules.has(change.ruleId) ? trial : deps
 }

@@ -80,7 +80,7 @@ export const isCheckAborted = ({options}: CheckContext): boolean => options.sign
 /**
  * Lists the rules to evaluate for a record type: all its rules, or only the one rule that the check was asked to run.
  */
-export const requestedRules = ({catalogue, options}: CheckContext, ruleSubject: RuleSubject): Rule[] =>
+export const listRulesToCheck = ({catalogue, options}: CheckContext, ruleSubject: RuleSubject): Rule[] =>
   listRulesOfSubject(catalogue, ruleSubject).filter(({id}) => !options.rule || id === options.rule)
 
 /**

@@ -13,8 +13,8 @@ import {
   type CheckReport,
   checkAllRecords,
   isCheckAborted,
+  listRulesToCheck,
   recordCheckRun,
-  requestedRules,
   type SaveResults,
 } from './check-steps.ts'
 import {checkRuleSubject, updateCurrentResults} from './current-check.ts'
@@ -40,7 +40,7 @@ import {listRuleSubjects, secretRuleSubjectNames} from './rule-subject.ts'
 async function checkAsOfDate(check: CheckContext, day: Day): Promise<CheckReport> {
   const {deps, options} = check
   for (const ruleSubject of check.subjects) {
-    const rules = requestedRules(check, ruleSubject)
+    const rules = listRulesToCheck(check, ruleSubject)
     if (rules.length > 0) await checkAllRecords(check, ruleSubject, rules, saveResultsOfDay(day))
   }
   if (!isCheckAborted(check)) await finishAsOfCheck(check, day)
@@ -87,7 +87,7 @@ export async function runComplianceCheck(deps: Deps, options: CheckOptions = {})
   // Alerts about breaches that have disappeared are raised in the name of the system. The user who started the check
   // did not cause them to disappear.
   if ((await listRemovalsAwaitingAlert(deps.db)).length > 0)
-    await transact(deps, await systemCaller(deps), (tx) => alertRemovedBreaches(tx, check))
+    await transact(deps, await buildSystemCaller(deps), (tx) => alertRemovedBreaches(tx, check))
   return {...report, ms: Math.round(performance.now() - began)}
 }
 
@@ -103,7 +103,7 @@ export async function checkSecretRecords(deps: Deps, options: CheckOptions): Pro
 export async function beginCheck(deps: Deps, options: CheckOptions): Promise<CheckContext> {
   await refreshOfficeLaw(deps)
   if (options.rule) requireCatalogueRule(currentRuleCatalogue(deps), options.rule)
-  const caller = options.caller ?? (await systemCaller(deps))
+  const caller = options.caller ?? (await buildSystemCaller(deps))
   await transact(deps, caller, ({db}) => ensureCheckStateRow(db))
   return loadCheckContext(deps, caller, options)
 }
@@ -147,6 +147,6 @@ export async function loadCheckContext(deps: Deps, caller: Caller, options: Chec
 }
 
 /** Returns the system caller, under which compliance checks run. */
-export async function systemCaller(deps: Deps): Promise<Caller> {
+export async function buildSystemCaller(deps: Deps): Promise<Caller> {
   return {actor: systemActor, ability: await deps.abilityOf(systemActor, deps.db), address: null, requestId: null}
 }

@@ -20,21 +20,21 @@ import {
   checkAllRecords,
   checkRecordsByIds,
   isCheckAborted,
+  listRulesToCheck,
   recordCheckRun,
-  requestedRules,
   resultsPerTransaction,
   runCheckStep,
   type SaveResults,
 } from './check-steps.ts'
-import {rekeyFollowUps} from './follow-up/index.ts'
+import {updateFollowUpOccurrenceKeys} from './follow-up/index.ts'
 import {refreshForecast} from './forecast/forecast.actions.ts'
 import {recordRemovedBreaches} from './removal/removal.actions.ts'
 import {
   countCurrentResults,
   listObsoleteResultIds,
   listRecordsDueForRecheck,
+  listStoredResults,
   listSubjectRulePairs,
-  storedResults,
   writeResultDifference,
 } from './result.store.ts'
 import {diffResults, type ResultDifference} from './result.ts'
@@ -73,7 +73,7 @@ async function invalidateChangedRules({deps, caller, before, law}: CheckContext)
 export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSubject): Promise<boolean> {
   const {deps, asOf, before, law, options} = check
   const subject = ruleSubject.subject.name
-  const rules = requestedRules(check, ruleSubject)
+  const rules = listRulesToCheck(check, ruleSubject)
   if (rules.length === 0) return false
   const pending = await listRecheckMarks(deps.db, subject)
   const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
@@ -138,14 +138,14 @@ async function checkChangedRecords(check: CheckContext, ruleSubject: RuleSubject
 const saveCurrentResults =
   (check: CheckContext): SaveResults =>
   async (tx, {subject, rules, stretch}, found) => {
-    const difference = diffResults(await storedResults(tx.db, subject, stretch, rules), found)
+    const difference = diffResults(await listStoredResults(tx.db, subject, stretch, rules), found)
     await setImmediate()
     return saveDifference(tx, check, difference)
   }
 
 async function saveDifference(tx: Tx, check: CheckContext, difference: ResultDifference): Promise<number> {
   await recordRemovedBreaches(tx, check, difference)
-  await rekeyFollowUps(tx, difference)
+  await updateFollowUpOccurrenceKeys(tx, difference)
   return writeResultDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
 }
 

@@ -1,12 +1,12 @@
 import {invalid, Refusal} from '#lib'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, field, formModel, parseFields, parseQueryParams, translatorFor, wantsJson} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
 export type DayRange = {name: string; label: string; usual: Day; first: Day; last: Day}
 
 export const validateDateInRange = (day: Day | null | undefined, {name, first, last}: DayRange) =>
-  day && (day < first || day > last) ? [problemAt(name, 'compliance.dayOutside', {first, last})] : []
+  day && (day < first || day > last) ? [buildFieldError(name, 'compliance.dayOutside', {first, last})] : []
 
 function readDay(typed: string, range: DayRange) {
   try {
@@ -22,7 +22,7 @@ function readDay(typed: string, range: DayRange) {
  * Reads a date from the query string, and builds the form for choosing another. An invalid date is returned as null,
  * and the form shows the error.
  */
-export function readDateChoice(ctx: Ctx, range: DayRange) {
+export function readDateQueryAndBuildForm(ctx: Ctx, range: DayRange) {
   const {name, label} = range
   const typed = parseQueryParams(ctx)[name] ?? ''
   const {day, problems} = readDay(typed, range)

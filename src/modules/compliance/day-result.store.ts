@@ -103,4 +103,5 @@ export const saveCheckedDay = (db: Writer, day: Day, checkedAt: string) =>
   upsert(db, 'checkedDay', {day, checkedAt}, ['day'], {checkedAt}).execute()
 
 /** Lists the dates for which a separate as-of check was run, earliest first. */
-export const checkedDays = (db: Reader) => db.selectFrom('checkedDay').selectAll().orderBy('day').execute()
+export const listSeparatelyCheckedDates = (db: Reader) =>
+  db.selectFrom('checkedDay').selectAll().orderBy('day').execute()

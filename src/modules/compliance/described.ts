@@ -3,14 +3,14 @@ import {z} from 'zod'
 import {ruleAuthorities, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {
   type ApiListDescription,
-  arrangementQuery,
+  buildOptionalPathSchema,
   day,
   href,
   id,
-  linkTo,
-  maybeText,
+  nullableText,
   opaqueObjects,
   pickListFields,
+  sortAndCountQueryParams,
   text,
 } from '#services/api'
 import {compliancePaths} from './addresses.ts'
@@ -39,7 +39,7 @@ export const lists: Record<string, ApiListDescription> = {
       excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),
-      ...arrangementQuery,
+      ...sortAndCountQueryParams,
     },
     item: {
       id,
@@ -53,11 +53,11 @@ export const lists: Record<string, ApiListDescription> = {
       rule: rule.describe('The rule that was checked.'),
       record: record.describe('What it was checked on.'),
       unit: unit.nullable().describe('The unit under which it counts; null if there is none.'),
-      sentence: maybeText.describe(
+      sentence: nullableText.describe(
         'The reason. Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.',
       ),
-      doubt: maybeText.describe('A caution where the citation is uncertain or the result is `missed`; else null.'),
-      assignee: maybeText.describe('Who has still to see to it; null if nobody.'),
+      doubt: nullableText.describe('A caution where the citation is uncertain or the result is `missed`; else null.'),
+      assignee: nullableText.describe('Who has still to see to it; null if nobody.'),
       exceptedUntil: day.nullable().describe('The last day of its exception; null without one.'),
       isPast: z.boolean().describe('A breach by an act that was done late or wrongly, not by one that is still owed.'),
       heading: text.describe('For a breach, what went wrong. Otherwise the title of the rule.'),
@@ -83,8 +83,8 @@ export const lists: Record<string, ApiListDescription> = {
         'counts',
       ),
       records: opaqueObjects.describe('The items again, with further breaches of the same record under `others`.'),
-      exceptions: linkTo('the list of exceptions'),
-      makeFinding: linkTo('the form that makes a finding of these breaches'),
+      exceptions: buildOptionalPathSchema('the list of exceptions'),
+      makeFinding: buildOptionalPathSchema('the form that makes a finding of these breaches'),
     },
   },
 }

@@ -2,21 +2,21 @@ import type {Deps} from '#core'
 import type {Outcome, Rule, RuleSubject} from '#core/rules'
 import {
   type Catalogue,
-  evaluateByClosures,
+  computeRuleOutcome,
+  evaluateCompiledRule,
   evaluateSubjects,
-  isPracticeDeparture,
+  isBreachOfPracticeOnly,
   listRulePeriods,
   type OfficeParameter,
-  outcomeByClosures,
+  type RuleEvaluationInput,
   type RulePeriod,
   type SubjectEvaluation,
-  type SubjectSituation,
 } from '#core/rules/engine'
 import {type Calendar, type Day, isDay} from '#thai'
 import {type RecordToEvaluate, splitByOccurrence} from './occurrences.ts'
 import {nextEventDate, nextRecheckDate, snapshotFacts} from './recheck-date.ts'
 import {downgradeBreachBeforeRecords} from './records-begin.ts'
-import {type EvaluatedResult, toEvaluatedResult, undecidedEvaluations} from './result.ts'
+import {buildUndecidedEvaluations, type EvaluatedResult, toEvaluatedResult} from './result.ts'
 
 /** Everything needed to evaluate records on a date: the rules, holidays and office-defined values. */
 export type EvaluationRules = {
@@ -68,7 +68,7 @@ async function evaluateIsolatingErrors(
   for (const rule of rules)
     for (const record of records) {
       const undecided = () =>
-        undecidedEvaluations(record.id, [rule], []).map((evaluation) => ({
+        buildUndecidedEvaluations(record.id, [rule], []).map((evaluation) => ({
           ...toEvaluatedResult(rule, record, evaluation, null, false),
           subject: ruleSubject.subject.name,
         }))
@@ -81,9 +81,9 @@ async function evaluateIsolatingErrors(
  * Returns only a rule's outcome, as a fast filter for the results worth a full `evaluateRecords`. Returns `undecided`
  * if the rule throws.
  */
-export function quickOutcome({periods}: EvaluationRules, rule: Rule, standing: SubjectSituation): Outcome {
+export function evaluateOutcomeOnly({periods}: EvaluationRules, rule: Rule, standing: RuleEvaluationInput): Outcome {
   try {
-    return outcomeByClosures(rule, periods.get(rule.id) ?? [], standing)
+    return computeRuleOutcome(rule, periods.get(rule.id) ?? [], standing)
   } catch {
     return 'undecided'
   }
@@ -107,7 +107,7 @@ async function evaluateBatch(
   for (const {id, problems} of refused) {
     const facts = problems.map(({field}) => field)
     check.deps.log.error({subject: subject.name, id, facts}, 'facts that cannot be')
-    evaluations.push(...undecidedEvaluations(id, rules, facts))
+    evaluations.push(...buildUndecidedEvaluations(id, rules, facts))
   }
   const found = toResults(check, subject, evaluations, records)
   const wrong = found.find(
@@ -149,7 +149,7 @@ function toResults(
         {...toEvaluatedResult(rule, of.record, unrecorded.evaluation, next, false, of.standing), subject: subject.name},
       ]
     }
-    const missed = isPracticeDeparture(rule, evaluation) || breachesOnlyOfficeValue(rule, evaluation, of.standing)
+    const missed = isBreachOfPracticeOnly(rule, evaluation) || breachesOnlyOfficeValue(rule, evaluation, of.standing)
     return [{...toEvaluatedResult(rule, of.record, evaluation, again, missed, of.standing), subject: subject.name}]
   })
 }
@@ -158,10 +158,10 @@ function toResults(
 function breachesOnlyOfficeValue(
   rule: Rule,
   {outcome, fingerprint}: SubjectEvaluation,
-  standing: SubjectSituation | null,
+  standing: RuleEvaluationInput | null,
 ): boolean {
   if (outcome !== 'breached' || standing === null) return false
   if (rule.versions.some((version) => version.fingerprint === fingerprint)) return false
-  const shipped = evaluateByClosures(rule, listRulePeriods(rule, []), standing)
-  return shipped.outcome !== 'breached' || isPracticeDeparture(rule, shipped)
+  const shipped = evaluateCompiledRule(rule, listRulePeriods(rule, []), standing)
+  return shipped.outcome !== 'breached' || isBreachOfPracticeOnly(rule, shipped)
 }

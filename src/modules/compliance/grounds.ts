@@ -1,7 +1,7 @@
 import {
   type Evaluation,
   type EvaluationReason,
-  isReference,
+  isFactReference,
   listRuleComparisons,
   listVersionConditions,
   type MissingRuleData,
@@ -9,7 +9,7 @@ import {
   type Rule,
   type RuleParameters,
 } from '#core/rules'
-import {nothingMissing} from '#core/rules/engine'
+import {noMissingRuleData} from '#core/rules/engine'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 
@@ -36,7 +36,7 @@ const checkDatePlaceholder = 'asOf'
  * removed.
  */
 export function serializeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
-  const comparedWithDay = checkDateComparisons(rule)
+  const comparedWithDay = findComparisonsWithCheckDate(rule)
   const stored: Stored = {
     reasons: reasons.map(({fact, operator, expected, actual, holds}) => [
       fact,
@@ -47,7 +47,7 @@ export function serializeGrounds(rule: Rule, {parameters, reasons, missing}: Eva
     ]),
   }
   if (Object.keys(parameters).length > 0) stored.parameters = parameters
-  if (missing !== nothingMissing) stored.missing = missing
+  if (missing !== noMissingRuleData) stored.missing = missing
   return JSON.stringify(stored)
 }
 
@@ -55,7 +55,7 @@ export function serializeGrounds(rule: Rule, {parameters, reasons, missing}: Eva
  * Parses stored grounds, and replaces the check date placeholder with `asOf`, the date on which the result was found.
  */
 export function parseGrounds(text: string, asOf: Day): ResultGrounds {
-  const {parameters = {}, reasons = [], missing = nothingMissing} = readJson<Stored>(text)
+  const {parameters = {}, reasons = [], missing = noMissingRuleData} = readJson<Stored>(text)
   const dated = (value: RecordedFactValue) => (value === checkDatePlaceholder ? asOf : value)
   return {
     parameters,
@@ -69,11 +69,11 @@ export function parseGrounds(text: string, asOf: Day): ResultGrounds {
 const comparisonCache = new WeakMap<Rule, Set<string>>()
 
 /** Returns a rule's comparisons of a fact with the check date, each as the key `<fact> <operator>`. */
-export function checkDateComparisons(rule: Rule): Set<string> {
+export function findComparisonsWithCheckDate(rule: Rule): Set<string> {
   const made = comparisonCache.get(rule)
   if (made) return made
   const leaves = rule.versions.flatMap(listVersionConditions).flatMap(listRuleComparisons)
-  const found = leaves.filter(({value}) => isReference(value) && value.fact === checkDatePlaceholder)
+  const found = leaves.filter(({value}) => isFactReference(value) && value.fact === checkDatePlaceholder)
   const names = new Set(found.map(({fact, operator}) => `${fact} ${operator}`))
   comparisonCache.set(rule, names)
   return names

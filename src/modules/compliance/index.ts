@@ -2,7 +2,7 @@
 
 import type {Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {exportJob} from '#services/exports'
+import {createExportJob} from '#services/exports'
 import {scheduleJob} from '#services/jobs'
 import {allUsersAudience, defineTaskSource} from '#services/tasks'
 import type {Day} from '#thai'
@@ -11,8 +11,8 @@ import {compliancePaths} from './addresses.ts'
 import {listLegalDeadlineEntries} from './calendar.ts'
 import {calendarDutyTasks} from './calendar-duty/tasks.ts'
 import {complianceOverviewCards} from './cards.ts'
-import {impactJob, ruleChangeMatter} from './change/change.ts'
-import {officeLawStaleListener, refreshOfficeLawIfStale, watchOfficeLaw} from './change/office-law.ts'
+import {ruleChangeImpactJobName, ruleChangeMatter} from './change/change.ts'
+import {createRuleCacheInvalidator, refreshOfficeLawIfStale, watchOfficeLaw} from './change/office-law.ts'
 import {hasOfficeRole} from './compliance-roles.ts'
 import {exceptionMatter} from './follow-up/follow-up.ts'
 import {followUpMergeListener, followUpRecords} from './follow-up/index.ts'
@@ -25,7 +25,7 @@ import {
   runPastDateCheckJob,
   runSecretCheckJob,
 } from './jobs.ts'
-import {checkDayJob, checkJob, recheckListener, secretCheckJob} from './listener.ts'
+import {checkJob, pastDateCheckJobName, recheckListener, secretCheckJob} from './listener.ts'
 import {lawNumbers} from './number-in-force.ts'
 import {resultsPanel} from './panel.ts'
 import {records} from './records.ts'
@@ -37,45 +37,45 @@ import {recordWarnings, visibleWarnings} from './warnings.ts'
 
 export {
   type DutyPeriodData,
+  defineOneStepDutySubject,
   dutyPeriodId,
-  singleActSubject,
 } from './calendar-duty/calendar-duty.ts'
-export {type IntervalOccurrence, intervalOccurrences, numberedOccurrence} from './calendar-duty/intervals.ts'
+export {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals} from './calendar-duty/intervals.ts'
 export {oldestOverdueYear, type YearlyDutyRef} from './calendar-duty/overdue-year.ts'
-export {dutyLeadDays, loadRecordStartDates} from './calendar-duty/periods.ts'
+export {calculateDutyReminderDays, loadRecordStartDates} from './calendar-duty/periods.ts'
 export {
+  addDutyRoundToPath,
+  buildDutyRoundSelect,
   type DutyRound,
-  roundField,
-  roundFormPath,
-  roundWidget,
-  suggestLinkedRound,
+  dutyRoundField,
+  preselectDutyRoundFromQuery,
 } from './calendar-duty/round-field.ts'
 export {defineCalendarDuty} from './calendar-duty/rule-subject.ts'
 export {
-  allocateActsToYears,
-  factsOncePerYear,
-  factsSincePreviousAct,
-  findActForYear,
+  buildOncePerFiscalYearFacts,
+  buildRollingYearlyDutyFacts,
+  buildYearOccurrenceLabel,
+  createYearlyDutyDateLookup,
+  findDutyCompletionForYear,
   fiscalYearsBetween,
+  groupCompletionsByFiscalYear,
   mayPredateRecords,
-  type YearlyAct,
-  yearlyDutyDates,
-  yearOccurrence,
+  type YearlyDutyCompletion,
 } from './calendar-duty/yearly-acts.ts'
-export {shippedCatalogue as loadRules} from './catalogue.ts'
+export {loadBuiltInRuleCatalogue} from './catalogue.ts'
 export {refreshOfficeLaw} from './change/office-law.ts'
 export {checkSecretRecords, runComplianceCheck} from './check.ts'
 export {deleteResultsOfRecords} from './delete-results.store.ts'
 export {
-  breachesForFinding,
   deleteResultFollowUps,
   findingFromResultsPath,
   linkResultsToFinding,
+  loadBreachesForNewFinding,
   maxBreachesPerFinding,
 } from './follow-up/index.ts'
-export {forecastReport} from './forecast/make-forecast.ts'
+export {calculateBreachForecast} from './forecast/make-forecast.ts'
 export type {Deadlines} from './number-in-force.ts'
-export {lawNumbers, loadRuleDeadlines, parameterSourceLookup} from './number-in-force.ts'
+export {createParameterSourceLookup, lawNumbers, loadRuleDeadlines} from './number-in-force.ts'
 export {findRootUnitId} from './office-parameter.store.ts'
 export {loadRecordsBeginDates} from './records-begin.ts'
 
@@ -120,10 +120,10 @@ export const compliance: Module = {
     [checkJob]: runIncrementalCheckJob,
     [secretCheckJob]: runSecretCheckJob,
     'compliance.check-all': runFullCheckJob,
-    [checkDayJob]: runPastDateCheckJob,
+    [pastDateCheckJobName]: runPastDateCheckJob,
     [forecastJob]: runForecastJob,
-    [impactJob]: runImpactJob,
-    [exportResultsJob]: exportJob(resultsSheet),
+    [ruleChangeImpactJobName]: runImpactJob,
+    [exportResultsJob]: createExportJob(resultsSheet),
   },
   approvalKinds: {
     [ruleChangeMatter]: async () => (await import('./change/change.paper.ts')).ruleChangeApproval,
@@ -131,8 +131,10 @@ export const compliance: Module = {
     [statementMatter]: async () => (await import('./statement/statement.paper.ts')).statementApproval,
   },
   issuedDocuments: async () => [(await import('./statement/statement.paper.ts')).statementDocument],
-  paperActs: {[exceptionMatter]: async () => (await import('./follow-up/exception.actions.ts')).exceptionOnPaper},
-  listeners: (deps) => [recheckListener(deps.modules), officeLawStaleListener(deps), followUpMergeListener],
+  paperActs: {
+    [exceptionMatter]: async () => (await import('./follow-up/exception.actions.ts')).ruleExceptionOnPaperHandler,
+  },
+  listeners: (deps) => [recheckListener(deps.modules), createRuleCacheInvalidator(deps), followUpMergeListener],
   middleware: refreshOfficeLawIfStale,
   records: {...records, ...followUpRecords},
   search: {sources: async () => (await import('./search.ts')).sources},

@@ -12,7 +12,7 @@ export const checkJob = 'compliance.check'
 export const secretCheckJob = 'compliance.check-secret'
 
 /** The name of the job that checks the rules as of a past date, using what is recorded now. */
-export const checkDayJob = 'compliance.check-day'
+export const pastDateCheckJobName = 'compliance.check-day'
 
 /**
  * The maximum number of records that are marked individually for a recheck. Above it, rechecking the whole subject is

@@ -1,16 +1,16 @@
 import type {Deps, Reader} from '#core'
-import {type Facts, formatResultSentence, type LawNumbers, type Rule} from '#core/rules'
+import {type Facts, formatResultSentence, type Rule, type RuleParametersAndEvaluator} from '#core/rules'
 import {
-  evaluateByClosures,
+  evaluateCompiledRule,
   findPeriodsInForce,
   getCompiledConditions,
   listRulePeriods,
+  listUnconfirmedRuleParameters,
   type OfficeParameter,
   parseSubjectFacts,
   type RulePeriod,
   requireCatalogueRule,
-  resolveStepDate,
-  unconfirmedNumbers,
+  resolveConditionalRuleDate,
 } from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
 import {addDays, buildHolidayCalendar, type Day} from '#thai'
@@ -37,12 +37,12 @@ function createParameterLookup(deps: LawDeps, own: readonly OfficeParameter[]) {
  * Returns a function that describes a rule parameter's source: its certainty, whether the office may set it, and the
  * page that explains it.
  */
-export async function parameterSourceLookup(deps: LawDeps) {
+export async function createParameterSourceLookup(deps: LawDeps) {
   return ({rule: id, name}: ParameterRef) => {
     const rule = requireCatalogueRule(currentRuleCatalogue(deps), id)
     const setting = findRuleSetting(rule, name)
     const isSetting = setting !== null && !isSettingFixedOn(setting, deps.officeLaw.today)
-    const isOwn = unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name)
+    const isOwn = listUnconfirmedRuleParameters(rule, rule.versions.at(-1)!).includes(name)
     return {
       certainty: isOwn ? 'practice' : rule.citation.certainty,
       isSetting,
@@ -97,7 +97,7 @@ async function createDueDateCalculator(
   const asOf = clock.today()
   return (id: string, facts: Facts): Day | null => {
     const days = findPeriodsInForce(periods.get(id) ?? [], {asOf, calendar, facts}).map(({period: {version}, around}) =>
-      resolveStepDate(version.dueOn, version, getCompiledConditions(version), around),
+      resolveConditionalRuleDate(version.dueOn, version, getCompiledConditions(version), around),
     )
     // A date on the record decides which version of the rule applies. If that date is missing, several versions are
     // possible, and a due date is returned only if they all give the same one.
@@ -131,7 +131,7 @@ const withoutGaps = (periods: readonly RulePeriod[]): RulePeriod[] =>
 export async function lawNumbers(
   deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader},
   id: string,
-): Promise<LawNumbers> {
+): Promise<RuleParametersAndEvaluator> {
   const rule = requireCatalogueRule(currentRuleCatalogue(deps), id)
   const {instrument, certainty} = rule.citation
   const own = await loadOfficeParameters(deps.db, id)
@@ -140,7 +140,7 @@ export async function lawNumbers(
   const calendar = buildHolidayCalendar([], [])
   function evaluate(facts: Facts, asOf: Day) {
     const read = parseSubjectFacts(rule.subject, facts, asOf)
-    return evaluateByClosures(rule, periods, {asOf, calendar, facts: read.ok ? read.facts : facts})
+    return evaluateCompiledRule(rule, periods, {asOf, calendar, facts: read.ok ? read.facts : facts})
   }
   return {
     periods,

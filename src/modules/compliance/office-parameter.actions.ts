@@ -43,7 +43,7 @@ export const switchValueField = field.custom({kind: 'number'}, optionalWholeNumb
  * Asks for confirmation if a value is over twice or under half the default, because a mistyped value cannot be undone
  * for the days on which it applied.
  */
-export function unusualValueQuestions(name: string, value: number, shipped: number) {
+export function listUnusualValueWarnings(name: string, value: number, shipped: number) {
   const isFar = shipped !== 0 && !isSwitchParameter(name) && (value > shipped * 2 || value < shipped / 2)
   return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
 }

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {formatFactValue} from '#core/rules'
-import {unconfirmedNumbers} from '#core/rules/engine'
+import {listUnconfirmedRuleParameters} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
@@ -9,10 +9,10 @@ import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {
   isSwitchParameter,
+  listUnusualValueWarnings,
   parameterFields,
   setOfficeParameter,
   switchValueField,
-  unusualValueQuestions,
 } from './office-parameter.actions.ts'
 import {findRootUnitId, listParameterHistory} from './office-parameter.store.ts'
 import {
@@ -45,7 +45,7 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
     values: ({setting, rows}) => ({value: settingValueOn(resolveParameterPeriods(rows), setting, deps.clock.today())}),
     version: ({rows}) => rows.at(-1)?.version ?? 0,
     questions: ({setting: {name, shipped}}, {value, shipped: restores}) =>
-      restores || value === null ? [] : unusualValueQuestions(name, value, shipped),
+      restores || value === null ? [] : listUnusualValueWarnings(name, value, shipped),
     view: 'compliance/parameter/show',
     async model({setting, ruleSubject, rows}, shown, {state: {caller, lang}}) {
       const row = {keeper: ruleSubject.keeper ?? null, unitId: await findRootUnitId(deps.db)}
@@ -115,7 +115,7 @@ function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet
     who: own?.who ?? null,
     why: own?.why ?? null,
     citation: buildCitationView(rule, reading),
-    unconfirmed: unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name),
+    unconfirmed: listUnconfirmedRuleParameters(rule, rule.versions.at(-1)!).includes(name),
     // Whether the user has just submitted a value to this URL. If that value was rejected, the page shows it again in
     // the form.
     wasSent: shown.state.values !== null,

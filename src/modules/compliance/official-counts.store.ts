@@ -1,7 +1,7 @@
 // Fast counts of the results about officials, which are most results. Access to officials is granted by unit, so the
 // results are counted once for each unit and the counts are shared by all users.
 import {type Ability, buildFieldPermissionCheck, cached, type Reader, splitRulesIntoBranches} from '#core'
-import {currentRuleCatalogue, type LawDeps, shippedCatalogue} from './catalogue.ts'
+import {currentRuleCatalogue, type LawDeps, loadBuiltInRuleCatalogue} from './catalogue.ts'
 import type {ResultCount} from './result.ts'
 import {ruleVisibilityRequirements} from './visible-results.store.ts'
 
@@ -28,7 +28,7 @@ export const officialRuleSubjectName = 'official'
 /** Returns a function that says whether a user who can see certain fields may see a rule's results. */
 function createRuleVisibilityCheck(deps: LawDeps) {
   const {rules} = currentRuleCatalogue(deps)
-  const {needsAll, factsOf} = ruleVisibilityRequirements(shippedCatalogue(deps))
+  const {needsAll, factsOf} = ruleVisibilityRequirements(loadBuiltInRuleCatalogue(deps))
   return (ruleId: string, sees: (field: string) => boolean): boolean => {
     const rule = rules.get(ruleId)
     return rule !== undefined && factsOf(rule).some(sees) && (!needsAll(rule) || factsOf(rule).every(sees))

@@ -3,11 +3,16 @@ import {callout, pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
 import {actionableOutcomes, outcomesByUrgency, type ResultCount} from './result.ts'
-import type {OpenCounts} from './result-counts.store.ts'
+import type {ActionableResultCounts} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {outcomeFilterParams, ruleAuthority} from './result-list.ts'
-import {buildResultItem, certaintyCaveat, groupBreachesByRecord, type ResultViewContext} from './result-view.ts'
-import {outcomeCounts, outcomeHeadings} from './rule.page.ts'
+import {
+  buildResultItem,
+  formatUnconfirmedRuleWarning,
+  groupBreachesByRecord,
+  type ResultViewContext,
+} from './result-view.ts'
+import {outcomeHeadings, sumCountsByOutcome} from './rule.page.ts'
 
 /** How far ahead the page looks. */
 export const overviewDaysAhead = 30
@@ -18,7 +23,7 @@ export const shortListLength = 5
 type OverviewPageData = {
   state: CheckState
   counts: readonly ResultCount[]
-  open: OpenCounts
+  open: ActionableResultCounts
   units: ReadonlyMap<string, string>
   breaches: readonly ResultRow[]
   coming: readonly ResultRow[]
@@ -41,7 +46,7 @@ export function overviewPage(
   {state, counts, open, units, breaches, coming, year}: OverviewPageData,
 ) {
   const {t} = reading
-  const totals = outcomeCounts(counts, reading, [])
+  const totals = sumCountsByOutcome(counts, reading, [])
   const rules = buildRuleRows(reading, counts)
   const pressed = rankRowsNeedingAction(buildRuleRows(reading, open.counts, open.filter))
   return {
@@ -92,7 +97,7 @@ export function overviewPage(
 }
 
 /** Builds a count tile for each outcome, except `not-applicable`, and except `missed` when its count is zero. */
-export const buildOutcomeTiles = (totals: ReturnType<typeof outcomeCounts>) =>
+export const buildOutcomeTiles = (totals: ReturnType<typeof sumCountsByOutcome>) =>
   totals
     .flatMap(({columns}) => columns)
     .filter(({name, count}) => name !== 'not-applicable' && (name !== 'missed' || count > 0))
@@ -147,17 +152,21 @@ const buildCountRow = (
   title: string,
   of: readonly ResultCount[],
   field: [string, string],
-  filter: OpenCounts['filter'] = [],
+  filter: ActionableResultCounts['filter'] = [],
 ) => ({
   id: field[1],
   href: withQuery(compliancePaths.results, [field]),
   title,
   under: null,
   doubt: null,
-  counts: outcomeCounts(of, reading, [field, ...filter]),
+  counts: sumCountsByOutcome(of, reading, [field, ...filter]),
 })
 
-function buildRuleRows(reading: ResultViewContext, counts: readonly ResultCount[], filter: OpenCounts['filter'] = []) {
+function buildRuleRows(
+  reading: ResultViewContext,
+  counts: readonly ResultCount[],
+  filter: ActionableResultCounts['filter'] = [],
+) {
   const {catalogue, lang, t} = reading
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   return [...catalogue.rules.values()]
@@ -168,13 +177,17 @@ function buildRuleRows(reading: ResultViewContext, counts: readonly ResultCount[
       title: rule.title[lang],
       severity: rule.severity,
       under: t('compliance.rule.severityOf', {severity: t(`rules.severity.${rule.severity}`)}),
-      doubt: certaintyCaveat(rule, t),
-      counts: outcomeCounts(counted.get(rule.id) ?? [], reading, [['rule', rule.id], ...filter]),
+      doubt: formatUnconfirmedRuleWarning(rule, t),
+      counts: sumCountsByOutcome(counted.get(rule.id) ?? [], reading, [['rule', rule.id], ...filter]),
     }))
 }
 
 /** Builds a row of counts for each unit with results that need action. */
-function buildUnitRows(reading: ResultViewContext, {counts, filter}: OpenCounts, units: ReadonlyMap<string, string>) {
+function buildUnitRows(
+  reading: ResultViewContext,
+  {counts, filter}: ActionableResultCounts,
+  units: ReadonlyMap<string, string>,
+) {
   const rows = [...Map.groupBy(counts, ({unitId}) => unitId)].flatMap(([id, of]) => {
     const name = id === null ? undefined : units.get(id)
     return id === null || name === undefined ? [] : [{...buildCountRow(reading, name, of, ['unit', id], filter), name}]
@@ -186,7 +199,9 @@ function buildUnitRows(reading: ResultViewContext, {counts, filter}: OpenCounts,
  * Keeps only the rows and counts that need action. Rows are sorted by their number of breaches, then of missed,
  * undecided and due results.
  */
-function rankRowsNeedingAction<Row extends {counts: ReturnType<typeof outcomeCounts>}>(rows: readonly Row[]): Row[] {
+function rankRowsNeedingAction<Row extends {counts: ReturnType<typeof sumCountsByOutcome>}>(
+  rows: readonly Row[],
+): Row[] {
   const weight = ({counts}: Row) =>
     counts.flatMap(({columns}) => columns).reduce((sum, {count}) => sum * 10_000 + count, 0)
   return rows

@@ -4,7 +4,7 @@ import {listPagePeriodIds} from './calendar-duty/periods.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import type {RecordSelection, VisibleSubjects} from './result-list.store.ts'
 import {listRuleSubjects} from './rule-subject.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 const visibilityCache = createObjectCache<Ability, VisibleSubjects>(50)
 
@@ -12,14 +12,14 @@ const visibilityCache = createObjectCache<Ability, VisibleSubjects>(50)
  * Finds the records whose results belong on a record's page: the record, its parts and the periods of its duties.
  * `own` names the rule subjects of the record itself.
  */
-export async function recordsOnPage(deps: Deps, ability: Ability, of: {subject: string; id: string}) {
+export async function findCheckedRecordsForPage(deps: Deps, ability: Ability, of: {subject: string; id: string}) {
   const {db, modules} = deps
   const ruleSubjects = listRuleSubjects(modules)
   const own = ruleSubjects.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
   const known = (subjects: readonly string[]) =>
     visibilityCache(ability, `${subjects} ${currentRuleCatalogue(deps).stamp}`, () => ({
       subjects,
-      visible: visibleResults(db, deps, ability, subjects),
+      visible: buildVisibleResultsCondition(db, deps, ability, subjects),
     }))
   // `within` finds the records that are part of the page's record. It is the same for all rule subjects of one record
   // type, so only that of the first subject is called.

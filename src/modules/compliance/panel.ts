@@ -1,7 +1,7 @@
 import type {PanelLoader} from '#web'
 import {hasPendingRecheck} from './check.store.ts'
-import {loadFollowUpMarks} from './follow-up/follow-up.store.ts'
-import {recordsOnPage} from './page-records.ts'
+import {loadFollowUpStatusLookup} from './follow-up/follow-up.store.ts'
+import {findCheckedRecordsForPage} from './page-records.ts'
 import {findResultRemedy} from './resolving-form.ts'
 import {buildCitationView} from './result.page.ts'
 import {actionableOutcomes, resultNeedsAction} from './result.ts'
@@ -23,14 +23,14 @@ export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
   const {ability} = caller
   const {db, modules} = deps
   const ruleSubjects = listRuleSubjects(modules)
-  const {own, queries} = await recordsOnPage(deps, ability, of)
+  const {own, queries} = await findCheckedRecordsForPage(deps, ability, of)
   if (queries.length === 0) return []
   const rows = await resultsOfRecords(db, queries)
   const awaited = (rows.length > 0 || own.length === 0) && (await hasPendingRecheck(db, queries))
   if (rows.length === 0 && !awaited) return []
   const reading = buildResultViewContext(deps, ability, lang)
   const breaches = rows.filter(({outcome}) => outcome === 'breached')
-  const marks = await loadFollowUpMarks(db, breaches, deps.clock.today())
+  const marks = await loadFollowUpStatusLookup(db, breaches, deps.clock.today())
   const pageHref = reading.records.get(of.subject)?.href?.(of.id)
   const items = await Array.fromAsync(rows, async (row) => {
     const {mend} = await findResultRemedy(deps, caller, reading, row)

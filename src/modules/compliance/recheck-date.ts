@@ -2,17 +2,17 @@ import {
   type FactReference,
   type Facts,
   type FactValue,
-  isParameter,
-  isReference,
+  isFactReference,
+  isParameterReference,
   listRuleComparisons,
+  listRuleDateCalculations,
   listVersionConditions,
-  listVersionDateSteps,
   type Operand,
   type RuleVersion,
   type Subject,
   type TermArgument,
 } from '#core/rules'
-import {getCompiledConditions, parseSubjectFacts, type RulePeriod, type SubjectSituation} from '#core/rules/engine'
+import {getCompiledConditions, parseSubjectFacts, type RuleEvaluationInput, type RulePeriod} from '#core/rules/engine'
 import {addDays, bangkokDay, type Calendar, type Day, isDay} from '#thai'
 
 /** The sentinel recheck date of a result that must be recalculated every day. */
@@ -31,7 +31,7 @@ const dateDependencyCache = new WeakMap<RuleVersion, DateDependencies>()
  * The data that the rules check for one record on a date. `given` is the data as recorded, which may include later
  * events. `facts` is that data as it stood on the date.
  */
-export type FactsSnapshot = SubjectSituation & {given: Facts}
+export type FactsSnapshot = RuleEvaluationInput & {given: Facts}
 
 /** Returns a record's facts as of a date, or null if the facts are invalid. */
 export function snapshotFacts(subject: Subject, input: Facts, asOf: Day, calendar: Calendar): FactsSnapshot | null {
@@ -85,10 +85,10 @@ function earliestFutureDate(first: Day | null, day: FactValue, asOf: Day): Day |
 function operandValue(
   operand: Operand,
   version: RuleVersion,
-  around: SubjectSituation & Pick<RulePeriod, 'parameters'>,
+  around: RuleEvaluationInput & Pick<RulePeriod, 'parameters'>,
 ): FactValue {
-  if (isReference(operand)) return getCompiledConditions(version).value(operand, around)
-  return isParameter(operand) ? around.parameters[operand.parameter] : operand
+  if (isFactReference(operand)) return getCompiledConditions(version).value(operand, around)
+  return isParameterReference(operand) ? around.parameters[operand.parameter] : operand
 }
 
 function cachedDateDependencies(version: RuleVersion): DateDependencies {
@@ -100,7 +100,7 @@ function cachedDateDependencies(version: RuleVersion): DateDependencies {
 }
 
 function findDateDependencies(version: RuleVersion): DateDependencies {
-  const days: Operand[] = listVersionDateSteps(version).map(({day}) => day)
+  const days: Operand[] = listRuleDateCalculations(version).map(({day}) => day)
   let always = days.some(dependsOnCheckDate)
   for (const {value, operator: _, ...left} of listVersionConditions(version).flatMap(listRuleComparisons)) {
     if (!dependsOnCheckDate(left) && !dependsOnCheckDate(value)) continue
@@ -111,11 +111,11 @@ function findDateDependencies(version: RuleVersion): DateDependencies {
   return {days, always}
 }
 
-const isDayOfCheck = (operand: Operand): boolean => isReference(operand) && operand.fact === asOfName
+const isDayOfCheck = (operand: Operand): boolean => isFactReference(operand) && operand.fact === asOfName
 
 /** Whether an operand is the check date, or a term calculated from the check date. */
 const dependsOnCheckDate = (operand: Operand): boolean =>
-  isReference(operand) &&
+  isFactReference(operand) &&
   (operand.fact === asOfName || Object.values(operand.params ?? {}).some(argumentDependsOnCheckDate))
 
 function argumentDependsOnCheckDate(argument: TermArgument): boolean {

@@ -2,10 +2,15 @@
 // performed on paper, so a missing entry gives the result 'undecided' instead of a breach.
 import type {Module, Reader} from '#core'
 import {type EvaluationReason, listReferencedFacts, type Rule, type RuleVersion} from '#core/rules'
-import {evaluateByClosures, type RulePeriod, type SubjectEvaluation, type SubjectSituation} from '#core/rules/engine'
+import {
+  evaluateCompiledRule,
+  type RuleEvaluationInput,
+  type RulePeriod,
+  type SubjectEvaluation,
+} from '#core/rules/engine'
 import {readSettings, type SettingKey, settingKeys} from '#services/settings'
 import {addDays, type Day, isDay} from '#thai'
-import {checkDateComparisons} from './grounds.ts'
+import {findComparisonsWithCheckDate} from './grounds.ts'
 
 /**
  * The settings that override the office-wide start date of records, keyed by the name of a rule subject or of its
@@ -49,7 +54,7 @@ export function downgradeBreachBeforeRecords(
   rule: Rule,
   periods: readonly RulePeriod[],
   evaluation: SubjectEvaluation,
-  standing: SubjectSituation,
+  standing: RuleEvaluationInput,
   beginsOn: Day,
 ): {evaluation: SubjectEvaluation; endsOn: Day | null} | null {
   const version = rule.versions.find(({from}) => from === evaluation.version)
@@ -59,7 +64,7 @@ export function downgradeBreachBeforeRecords(
   const missing = {facts: [...new Set(facts)], holidayYears: [], recordsBeginOn: beginsOn}
   const undecided = {...evaluation, outcome: 'undecided' as const, missing}
   if (version.nextOn.length > 0) {
-    const {outcome, nextOn} = evaluateByClosures(rule, periods, assumeDoneBeforeRecords(version, standing, beginsOn))
+    const {outcome, nextOn} = evaluateCompiledRule(rule, periods, assumeDoneBeforeRecords(version, standing, beginsOn))
     return outcome === 'met' ? {evaluation: undecided, endsOn: nextOn && addDays(nextOn, 1)} : null
   }
   if (failed.some((reason) => comparesRecordedDates(rule, reason))) return null
@@ -74,9 +79,9 @@ export function downgradeBreachBeforeRecords(
  */
 function assumeDoneBeforeRecords(
   {nextOn, terms}: RuleVersion,
-  standing: SubjectSituation,
+  standing: RuleEvaluationInput,
   beginsOn: Day,
-): SubjectSituation {
+): RuleEvaluationInput {
   const dayBeforeRecords = [addDays(beginsOn, -1), standing.asOf].sort()[0]
   const facts = {...standing.facts}
   for (const name of nextOn.flatMap(({day}) => listReferencedFacts(day, terms))) {
@@ -92,7 +97,7 @@ function assumeDoneBeforeRecords(
  */
 export const comparesRecordedDates = (rule: Rule, {fact, operator, expected, actual}: EvaluationReason): boolean =>
   fact !== 'asOf' &&
-  !checkDateComparisons(rule).has(`${fact} ${operator}`) &&
+  !findComparisonsWithCheckDate(rule).has(`${fact} ${operator}`) &&
   [expected, actual].every((value) => typeof value === 'string' && isDay(value))
 
 /**

@@ -3,8 +3,8 @@ import {type Caller, can, type Deps} from '#core'
 import type {Evaluation, Rule} from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
 import {buddhistOffset} from '#thai'
-import {shippedCatalogue} from './catalogue.ts'
-import {rulePartOfReason} from './result.page.ts'
+import {loadBuiltInRuleCatalogue} from './catalogue.ts'
+import {findRuleSectionOfComparison} from './result.page.ts'
 import {actionableOutcomes, isPastBreach, resultNeedsAction, resultRecordUnitId} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {canSeeRuleValues, type ResultViewContext, restoreEvaluation, resultRecordHref} from './result-view.ts'
@@ -37,7 +37,8 @@ export async function findResultRemedy(
   // Modules know the forms for built-in rules only. If no form is found for a rule that the office added, the user is
   // sent to the record's page instead of being told that nothing can be done.
   const hasNoForm = !found || (typeof found === 'object' && 'waitsFor' in found)
-  if (evaluation && hasNoForm && !shippedCatalogue(deps).rules.has(ruleId)) found = resultRecordHref(reading, row)
+  if (evaluation && hasNoForm && !loadBuiltInRuleCatalogue(deps).rules.has(ruleId))
+    found = resultRecordHref(reading, row)
   if (evaluation && !found) return {mend: null, ask: t('compliance.result.noForm')}
   if (found && typeof found === 'object' && 'waitsFor' in found)
     return {mend: null, ask: t(`compliance.result.waitsFor.${found.waitsFor}`)}
@@ -72,7 +73,7 @@ const holidayRemedy = ({ability, t}: ResultViewContext, year: number) =>
 function firstFailingFact(rule: Rule, evaluation: Evaluation): string | null {
   const {reasons, missing} = evaluation
   const demanded = reasons.filter(
-    ({fact}, place) => fact !== 'asOf' && rulePartOfReason(rule, evaluation, place) === 'requires',
+    ({fact}, place) => fact !== 'asOf' && findRuleSectionOfComparison(rule, evaluation, place) === 'requires',
   )
   const against = demanded.find(({holds}) => holds === false) ?? demanded[0]
   return missing.facts[0] ?? against?.fact ?? null

@@ -4,7 +4,11 @@ import type {LawDeps} from './catalogue.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
 import {finishedBreachSql, outcomesByUrgency, type ResultCount, urgenciesOfOutcome} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
-import {ResultIdsCondition, visibleCurrentResults, visibleResults} from './visible-results.store.ts'
+import {
+  buildVisibleCurrentResultsCondition,
+  buildVisibleResultsCondition,
+  ResultIdsCondition,
+} from './visible-results.store.ts'
 
 /**
  * Counts each rule's results with the given urgencies, without a permission check. Callers use it to build the costly
@@ -27,7 +31,7 @@ const countsByRule = cached(async (db, urgencies: number[], without: string) => 
  */
 export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ability, among?: readonly Outcome[]) {
   const urgencies = among?.flatMap(urgenciesOfOutcome)
-  const few = urgencies ? null : await visibleCurrentResults(db, deps, ability)
+  const few = urgencies ? null : await buildVisibleCurrentResultsCondition(db, deps, ability)
   if (few instanceof ResultIdsCondition) return resultCounts(db, few)
   const ofOfficials = await countOfficialResults(db, deps, ability, urgencies)
   const byRule = await countsByRule(
@@ -35,7 +39,7 @@ export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ab
     urgencies ?? outcomesByUrgency.flatMap(urgenciesOfOutcome),
     ofOfficials ? officialRuleSubjectName : '',
   )
-  const counts = await resultCounts(db, visibleResults(db, deps, ability, undefined, byRule), urgencies)
+  const counts = await resultCounts(db, buildVisibleResultsCondition(db, deps, ability, undefined, byRule), urgencies)
   return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
 }
 
@@ -44,7 +48,7 @@ export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ab
  * currently have a breach.
  */
 export const visibleBreachCondition = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
-  visibleResults(db, deps, ability, undefined, await countsByRule(db, urgenciesOfOutcome('breached'), ''))
+  buildVisibleResultsCondition(db, deps, ability, undefined, await countsByRule(db, urgenciesOfOutcome('breached'), ''))
 
 export const resultCounts = cached(
   async (db, visible: SqlCondition, urgencies?: number[]): Promise<readonly ResultCount[]> => {
@@ -65,7 +69,7 @@ const finishedByRule = cached(async (db) => {
 })
 
 /** The counts of results that need action, with the filter under which the list shows the same results. */
-export type OpenCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
+export type ActionableResultCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
 
 /** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */
 export async function countResultsNeedingAction(
@@ -73,11 +77,11 @@ export async function countResultsNeedingAction(
   deps: LawDeps,
   ability: Ability,
   all: readonly ResultCount[],
-): Promise<OpenCounts> {
+): Promise<ActionableResultCounts> {
   const breached = new Set(all.flatMap(({ruleId, outcome}) => (outcome === 'breached' ? ruleId : [])))
   const byRule = new Map([...(breached.size > 0 ? await finishedByRule(db) : [])].filter(([id]) => breached.has(id)))
   if (byRule.size === 0) return {counts: all, filter: []}
-  const {text, values} = visibleResults(db, deps, ability, undefined, byRule)
+  const {text, values} = buildVisibleResultsCondition(db, deps, ability, undefined, byRule)
   const finished = await resultCounts(
     db,
     new SqlCondition(`${finishedBreachSql} and ${text}`, values),

@@ -1,10 +1,10 @@
 import {ruleOutcomes, ruleSeverities} from '#core/rules'
-import {outcomeName} from '#core/rules/engine'
+import {toDisplayedOutcome} from '#core/rules/engine'
 import {buildPager, type FormModel, formModel, pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {canListExceptions} from './follow-up/exception-list.ts'
 import {findingFromResultsHref} from './follow-up/finding.store.ts'
-import type {FollowUpMarks} from './follow-up/follow-up.store.ts'
+import type {FollowUpStatusLookup} from './follow-up/follow-up.store.ts'
 import {exceptionsPath} from './follow-up/follow-up.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
@@ -22,7 +22,7 @@ import {buildResultItem, groupBreachesByRecord, type ResultViewContext} from './
 type ResultListPageData = {
   /** The page's rows, plus one extra row if there is a next page. */
   rows: ResultRow[]
-  marks: FollowUpMarks
+  marks: FollowUpStatusLookup
   filter: ResultFilter
   /** The total number of rows. For a search, counting stops at `maxCountedResults` plus one. */
   counted: number
@@ -77,7 +77,7 @@ export function resultsPage(
  */
 function outcomeText({outcome, missed}: ResultFilter, t: ResultViewContext['t']): string | null {
   if (outcome === 'breached' && missed === undefined) return t('compliance.result.list.breachedOrMissed')
-  return outcome ? t(`outcome.${outcomeName(outcome, missed === 'yes')}`) : null
+  return outcome ? t(`outcome.${toDisplayedOutcome(outcome, missed === 'yes')}`) : null
 }
 
 function buildSummary(

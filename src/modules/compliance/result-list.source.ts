@@ -11,7 +11,7 @@ const outcomeNames: readonly string[] = [...ruleOutcomes, 'missed']
  * Defines the sortable columns and the rows of the result list. `visible` is the SQL condition for the results that the
  * user may see.
  */
-export function resultsSource(
+export function buildResultListSource(
   db: Reader,
   reading: ResultViewContext,
   visible: Parameters<typeof listResults>[1],

@@ -125,7 +125,7 @@ const buildFilterConditions = (
   ...(by === 'outcome' || !outcome
     ? equal('ruleResult.outcome', outcome)
     : [sql<SqlBool>`rule_result.urgency in (${sql.join(urgenciesOfOutcome(outcome))})`]),
-  ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : notMissedCondition] : []),
+  ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : excludeGoodPracticeCondition] : []),
   ...(progress ? [byProgress[progress]] : []),
   ...(rules ? [amongRules(rules)] : []),
   ...equal('ruleResult.unitId', unit),
@@ -138,7 +138,7 @@ const byProgress = {
   late: sql<SqlBool>`rule_result.urgency = 0 and rule_result.late = 1`,
 }
 
-export const notMissedCondition = sql<SqlBool>`rule_result.missed is null`
+export const excludeGoodPracticeCondition = sql<SqlBool>`rule_result.missed is null`
 
 const equal = (column: string, value: string | number | undefined) =>
   value === undefined ? [] : [sql<SqlBool>`${sql.ref(column)} = ${value}`]
@@ -208,7 +208,7 @@ export async function resultsOfRecords(db: Reader, records: readonly RecordSelec
   return found.sort((one, other) => one.urgency - other.urgency).slice(0, maxResultsOnRecordPage)
 }
 
-export const unitNames = cached(async (db, ids: readonly string[]): Promise<ReadonlyMap<string, string>> => {
+export const loadUnitNamesById = cached(async (db, ids: readonly string[]): Promise<ReadonlyMap<string, string>> => {
   if (ids.length === 0) return new Map()
   const rows = await db.selectFrom('unit').select(['id', 'name']).where('id', 'in', ids).execute()
   return new Map(rows.map(({id, name}) => [id, name]))
@@ -218,7 +218,11 @@ export const unitNames = cached(async (db, ids: readonly string[]): Promise<Read
  * Lists the history of one compliance result, latest first. If the record once had a single result for the rule, before
  * it got one for each repetition of the duty, that older history is included.
  */
-export const pastResults = (db: Reader, {subject, subjectId, ruleId, occurrence}: RuleResultTable, limit: number) =>
+export const listResultHistory = (
+  db: Reader,
+  {subject, subjectId, ruleId, occurrence}: RuleResultTable,
+  limit: number,
+) =>
   db
     .selectFrom('ruleResultPast')
     .selectAll()

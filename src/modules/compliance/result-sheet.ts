@@ -1,14 +1,18 @@
 // The list of results as a file. Exporting it is recorded in the trail.
 
-import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
+import type {ExportCellValue} from '#lib/sheets'
+import {buildSortedOrGroupedExport, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
 import {currentRuleCatalogue} from './catalogue.ts'
-import {exceptedBreachCondition, type FollowUpMarks, loadFollowUpMarks} from './follow-up/follow-up.store.ts'
-import {resultsSource} from './result-list.source.ts'
+import {
+  exceptedBreachCondition,
+  type FollowUpStatusLookup,
+  loadFollowUpStatusLookup,
+} from './follow-up/follow-up.store.ts'
+import {buildResultListSource} from './result-list.source.ts'
 import {countResults, listResults, type ResultCursor, type ResultRow} from './result-list.store.ts'
 import {parseResultFilter, toFilterParams, toResultListQuery} from './result-list.ts'
 import {buildResultItem, buildResultViewContext, type ResultViewContext} from './result-view.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 const columns = ['label', 'unit', 'outcome', 'rule', 'severity', 'found', 'dueOn', 'since', 'doubt'] as const
 
@@ -40,8 +44,8 @@ async function* readBatches(fetch: (from: ResultCursor | null, limit: number) =>
 function buildRowCells(
   reading: ResultViewContext,
   row: ResultRow,
-  {assignee, exceptedUntil}: ReturnType<FollowUpMarks>,
-): WrittenCell[] {
+  {assignee, exceptedUntil}: ReturnType<FollowUpStatusLookup>,
+): ExportCellValue[] {
   const {t} = reading
   const item = buildResultItem(reading, row)
   return [
@@ -65,26 +69,30 @@ export const resultsSheet: SheetLoader = async (deps, {ability}, {query, lang}) 
   const filter = parseResultFilter(query, currentRuleCatalogue(deps))
   const params = toResultListQuery(filter, currentRuleCatalogue(deps))
   const today = deps.clock.today()
-  const known = visibleResults(deps.db, deps, ability)
+  const known = buildVisibleResultsCondition(deps.db, deps, ability)
   const visible = filter.excepted ? exceptedBreachCondition(known, today) : known
   const reading = buildResultViewContext(deps, ability, lang)
-  async function* cellRows(arranged: ResultRow[] | null): AsyncGenerator<WrittenCell[], undefined> {
+  async function* cellRows(arranged: ResultRow[] | null): AsyncGenerator<ExportCellValue[], undefined> {
     const fetch = (from: ResultCursor | null, limit: number) => listResults(deps.db, visible, params, {from, limit})
     for await (const batch of arranged ? splitRowsIntoBatches(arranged, batchSize) : readBatches(fetch)) {
-      const marks = await loadFollowUpMarks(deps.db, batch, today)
+      const marks = await loadFollowUpStatusLookup(deps.db, batch, today)
       for (const row of batch) yield buildRowCells(reading, row, marks(row))
     }
   }
-  return arrangeSheet(resultsSource(deps.db, reading, visible, params), {query, lang}, async (arranged) => ({
-    ...workbookForm(reading),
-    name: reading.t('compliance.result.list.file', {day: today}),
-    rows: cellRows(arranged),
-    count: arranged?.length ?? (await countResults(deps.db, visible, params, Number.MAX_SAFE_INTEGER)),
-    eventOf: (count) => ({
-      type: 'compliance.results.exported',
-      subject: 'Check',
-      subjectId: 'all',
-      after: {count, filter: Object.fromEntries(toFilterParams(filter))},
+  return buildSortedOrGroupedExport(
+    buildResultListSource(deps.db, reading, visible, params),
+    {query, lang},
+    async (arranged) => ({
+      ...workbookForm(reading),
+      name: reading.t('compliance.result.list.file', {day: today}),
+      rows: cellRows(arranged),
+      count: arranged?.length ?? (await countResults(deps.db, visible, params, Number.MAX_SAFE_INTEGER)),
+      eventOf: (count) => ({
+        type: 'compliance.results.exported',
+        subject: 'Check',
+        subjectId: 'all',
+        after: {count, filter: Object.fromEntries(toFilterParams(filter))},
+      }),
     }),
-  }))
+  )
 }

@@ -7,7 +7,7 @@ import {
   type Rule,
   type RuleSubject,
 } from '#core/rules'
-import {type Catalogue, outcomeName} from '#core/rules/engine'
+import {type Catalogue, toDisplayedOutcome} from '#core/rules/engine'
 import type {Day, Lang} from '#thai'
 import {compliancePaths} from './addresses.ts'
 import {dutyPeriodFromId} from './calendar-duty/calendar-duty.ts'
@@ -61,8 +61,10 @@ export const resultHeading = (
  * Returns the caveat to show with a result if its rule's source is uncertain, or null if the rule was confirmed from
  * the legal text.
  */
-export const certaintyCaveat = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Translate): string | null =>
-  isUnconfirmedCertainty(certainty) ? t(`rules.certainty.${certainty}`) : null
+export const formatUnconfirmedRuleWarning = (
+  {citation: {certainty}}: Pick<Rule, 'citation'>,
+  t: Translate,
+): string | null => (isUnconfirmedCertainty(certainty) ? t(`rules.certainty.${certainty}`) : null)
 
 /**
  * Whether the user may see every value that the rule tests. If not, they see the outcome and the rule, but no
@@ -82,7 +84,7 @@ export function canSeeRuleValues(
 export const toOutcomeView = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed'>) => ({
   outcome,
   missed: missed === 1,
-  outcomeName: outcomeName(outcome, missed),
+  outcomeName: toDisplayedOutcome(outcome, missed),
 })
 
 export function resultRecordHref(
@@ -130,7 +132,7 @@ export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
     },
     unit: row.unitId && row.unitName ? {id: row.unitId, name: row.unitName} : null,
     sentence: sees ? describeResult(rule, row, reading) : null,
-    doubt: certaintyCaveat(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
+    doubt: formatUnconfirmedRuleWarning(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
     since: row.since,
     dueOn: sees ? findStatedDeadline(rule, restoreEvaluation(row)) : null,
     nextOn: sees ? row.nextOn : null,

@@ -79,7 +79,7 @@ function formerCitation(deps: LawDeps, {id, citation}: Rule, day: Day): string |
 function buildReasonRows(rule: Rule, evaluation: Evaluation, reading: ResultViewContext) {
   let before: RulePart | null = null
   return evaluation.reasons.map((reason, place) => {
-    const part = rulePartOfReason(rule, evaluation, place)
+    const part = findRuleSectionOfComparison(rule, evaluation, place)
     const heading = part === before ? null : reading.t(`compliance.result.part.${part}`)
     before = part
     const label = reasonLabel(rule, evaluation, place, reading)
@@ -93,7 +93,7 @@ type RulePart = 'applies' | 'requires' | 'deadline'
  * Returns the part of the rule to which the comparison at index `place` belongs. Comparisons are ordered: whom the rule
  * applies to, what it requires, then its deadline.
  */
-export function rulePartOfReason(rule: Rule, {version: from}: Evaluation, place: number): RulePart {
+export function findRuleSectionOfComparison(rule: Rule, {version: from}: Evaluation, place: number): RulePart {
   const version = rule.versions.find((each) => each.from === from)
   const applies = version?.applies ? listRuleComparisons(version.applies).length : 0
   if (place < applies) return 'applies'

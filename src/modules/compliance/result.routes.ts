@@ -1,30 +1,30 @@
 import {cached, type Deps, type SqlCondition} from '#core'
 import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {type Ctx, getPageReader, idParam, type Routes, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
-import {outcomesCard, resultCards} from './cards.ts'
+import {buildOutcomeCountsCard, loadComplianceResultCards} from './cards.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {loadCheckState} from './check.store.ts'
-import {followUpModel} from './follow-up/follow-up.page.ts'
-import {exceptedBreachCondition, loadFollowUpMarks, resolveResultId} from './follow-up/follow-up.store.ts'
+import {buildResultFollowUpView} from './follow-up/follow-up.page.ts'
+import {exceptedBreachCondition, loadFollowUpStatusLookup, resolveResultId} from './follow-up/follow-up.store.ts'
 import {overviewDaysAhead, overviewPage, shortListLength} from './overview.page.ts'
 import {findResultRemedy} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
 import {countResultsNeedingAction, countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
-import {resultsSource} from './result-list.source.ts'
+import {buildResultListSource} from './result-list.source.ts'
 import {
   countResults,
+  listResultHistory,
   listResults,
   listUpcomingResults,
-  pastResults,
+  loadUnitNamesById,
   resultById,
   subjectOfResult,
-  unitNames,
 } from './result-list.store.ts'
 import {
   maxCountedResults,
@@ -35,7 +35,7 @@ import {
 } from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {buildResultViewContext, groupBreachesByRecord} from './result-view.ts'
-import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
+import {buildVisibleCurrentResultsCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
   router.get('/compliance', (ctx) => showOverview(ctx, deps))
@@ -57,13 +57,15 @@ export function resultRoutes(router: Routes, deps: Deps): void {
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const today = deps.clock.today()
-  const known = await visibleCurrentResults(deps.db, deps, ability)
+  const known = await buildVisibleCurrentResultsCondition(deps.db, deps, ability)
   const filter = parseResultFilter(ctx.query, currentRuleCatalogue(deps))
   const visible = filter.excepted ? exceptedBreachCondition(known, today) : known
   const params = toResultListQuery(filter, currentRuleCatalogue(deps))
   const from = parseResultCursor(ctx.query)
   const reading = buildResultViewContext(deps, ability, ctx.state.lang)
-  const list = await arrangeList(ctx, resultsSource(deps.db, reading, visible, params), {pageSize: resultsPageSize})
+  const list = await applyListSortAndGrouping(ctx, buildResultListSource(deps.db, reading, visible, params), {
+    pageSize: resultsPageSize,
+  })
   const rows = list.rows ?? (await listResults(deps.db, visible, params, {from, limit: resultsPageSize + 1}))
   const counted =
     list.total ??
@@ -72,9 +74,9 @@ async function loadList(ctx: Ctx, deps: Deps) {
         ? await countResults(deps.db, visible, params, maxCountedResults + 1)
         : rows.length
       : sumResultCounts(await countVisibleResults(deps.db, deps, ability), params))
-  const named = filter.unit ? await unitNames(deps.db, [filter.unit]) : new Map<string, string>()
+  const named = filter.unit ? await loadUnitNamesById(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
-  const marks = await loadFollowUpMarks(deps.db, rows, today)
+  const marks = await loadFollowUpStatusLookup(deps.db, rows, today)
   const page = resultsPage(reading, {rows, marks, filter, counted, onFirst: from === null, unitName})
   if (!list.rows) return list.complete(page)
   // If the user has chosen a sort order, breaches are not grouped by record, because grouping would change that order.
@@ -91,13 +93,13 @@ async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const id = (await resolveResultId(deps.db, idParam(ctx))) ?? idParam(ctx)
   const {subject} = orNotFound(await subjectOfResult(deps.db, id))
-  const row = orNotFound(await resultById(deps.db, visibleResults(deps.db, deps, ability, [subject]), id))
-  const past = await pastResults(deps.db, row, maxPastResults)
+  const row = orNotFound(await resultById(deps.db, buildVisibleResultsCondition(deps.db, deps, ability, [subject]), id))
+  const past = await listResultHistory(deps.db, row, maxPastResults)
   const reading = buildResultViewContext(deps, ability, ctx.state.lang)
   show(ctx, deps, 'compliance/result/show', {
     ...resultPage(deps, reading, row, past),
     ...(await findResultRemedy(deps, ctx.state.caller, reading, row)),
-    ...(await followUpModel(deps, ctx.state.caller, row, ctx.state.lang)),
+    ...(await buildResultFollowUpView(deps, ctx.state.caller, row, ctx.state.lang)),
   })
 }
 
@@ -114,7 +116,7 @@ const shortLists = cached(async (db, visible: SqlCondition, until: Day) => ({
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const visible = await visibleCurrentResults(db, deps, ability)
+  const visible = await buildVisibleCurrentResultsCondition(db, deps, ability)
   const counts = await countVisibleResults(db, deps, ability)
   const today = deps.clock.today()
   const until = addDays(today, overviewDaysAhead + 1)
@@ -122,12 +124,14 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     state: await loadCheckState(db),
     counts,
     open: await countResultsNeedingAction(db, deps, ability, counts),
-    units: await unitNames(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
+    units: await loadUnitNamesById(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
     ...(await shortLists(db, visible, until)),
     year: fiscalYearOf(today),
   })
   const reader = getPageReader(ctx, deps)
   const outcomes = model.totals.flatMap(({columns}) => columns)
-  const cards = model.empty ? [] : [...(await resultCards(deps, reader)), outcomesCard(outcomes, reader.t)]
+  const cards = model.empty
+    ? []
+    : [...(await loadComplianceResultCards(deps, reader)), buildOutcomeCountsCard(outcomes, reader.t)]
   show(ctx, deps, 'compliance/overview/show', {...model, cards})
 }

@@ -24,7 +24,7 @@ import type {RuleResultPastTable, RuleResultTable} from './tables.ts'
 export type RecordRange = {ids: readonly string[]} | {after: string | null; through: string | null}
 
 /** The stored results of these records by these rules. */
-export const storedResults = (db: Reader, subject: string, stretch: RecordRange, rules: readonly string[]) =>
+export const listStoredResults = (db: Reader, subject: string, stretch: RecordRange, rules: readonly string[]) =>
   db
     .selectFrom('ruleResult')
     .select(['id', 'subjectId', 'ruleId', 'occurrence', 'dueOn', 'digest'])

@@ -11,7 +11,7 @@ import {
 } from '#services/tasks'
 import {withQuery} from '#web'
 import {hasOfficeRole, isComplianceObserver} from './compliance-roles.ts'
-import {exceptionTasks} from './follow-up/exception-list.ts'
+import {loadRuleExceptionTasks} from './follow-up/exception-list.ts'
 import {
   listAssignedFollowUps,
   listOrphanedAssignments,
@@ -30,7 +30,7 @@ import {listResults} from './result-list.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 const outcomes = ['breached', 'undecided'] as const
 
@@ -81,7 +81,7 @@ export const resultTasks: ReadTasks = async (deps, caller) => {
       ]
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })
-  return [...(await Promise.all(counted)).flat(), ...(await exceptionTasks(deps, ability))]
+  return [...(await Promise.all(counted)).flat(), ...(await loadRuleExceptionTasks(deps, ability))]
 }
 
 /**
@@ -103,7 +103,7 @@ export const assignedResultTasks: ReadTasks = async (deps, caller) => {
   )
   if (open.length === 0) return []
   const subjects = open.map(({subject}) => subject)
-  const visible = visibleResults(db, deps, ability, subjects)
+  const visible = buildVisibleResultsCondition(db, deps, ability, subjects)
   const reading = await loadViewContext(deps, caller)
   const found = (await selectFollowUpResults(db, pluckIds(open)).where(visible).execute()).map(
     async (row): Promise<Task> => {

@@ -1,6 +1,11 @@
 import {hash} from 'node:crypto'
 import {breachState, type Evaluation, type Facts, type Outcome, type Rule} from '#core/rules'
-import {nothingMissing, outcomeName, type SubjectEvaluation, type SubjectSituation} from '#core/rules/engine'
+import {
+  noMissingRuleData,
+  type RuleEvaluationInput,
+  type SubjectEvaluation,
+  toDisplayedOutcome,
+} from '#core/rules/engine'
 import {type Day, isDay} from '#thai'
 import {serializeGrounds} from './grounds.ts'
 import {maxLabelLength, occurrenceKey, type RecordToEvaluate} from './occurrences.ts'
@@ -82,7 +87,7 @@ export function toEvaluatedResult(
   evaluation: SubjectEvaluation,
   againOn: Day | null,
   missed: boolean,
-  standing: SubjectSituation | null = null,
+  standing: RuleEvaluationInput | null = null,
 ): EvaluatedResult {
   const other = record.owedBy?.rules?.includes(rule.id) === false ? null : (record.owedBy ?? null)
   const state = standing && breachState(rule, evaluation, standing)
@@ -130,14 +135,14 @@ const digestOf = ({
 }: Omit<EvaluatedResult, 'digest'>) =>
   hash(
     'sha1',
-    `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${more.recordUnitId}|${more.urgency}|${more.late}|${more.countsOn}|${label}|${grounds}`,
+    `${unitId}|${toDisplayedOutcome(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${more.recordUnitId}|${more.urgency}|${more.late}|${more.countsOn}|${label}|${grounds}`,
     'base64url',
   )
 
 /**
  * Returns an undecided evaluation under every rule for a record with invalid facts, and lists those facts as missing.
  */
-export const undecidedEvaluations = (
+export const buildUndecidedEvaluations = (
   id: string,
   rules: readonly Rule[],
   facts: readonly string[],
@@ -152,7 +157,7 @@ export const undecidedEvaluations = (
     nextOn: null,
     parameters: {},
     reasons: [],
-    missing: {...nothingMissing, facts},
+    missing: {...noMissingRuleData, facts},
   }))
 
 /** The part of a stored result that shows whether a new one is the same. */

@@ -2,8 +2,8 @@ import {
   type FactReference,
   listReferencedFacts,
   listRuleComparisons,
+  listRuleDateCalculations,
   listVersionConditions,
-  listVersionDateSteps,
   type Rule,
   type RuleCondition,
   type RuleVersion,
@@ -29,7 +29,7 @@ function ruleFactsOf(rule: Rule): RuleFacts {
   const demanded = rule.versions.flatMap((version) => factsIn([version.requires], version))
   const looked = rule.versions.flatMap((version) => [
     ...factsIn(listVersionConditions(version), version),
-    ...listVersionDateSteps(version).flatMap(({day}) => referencedFacts(day, version)),
+    ...listRuleDateCalculations(version).flatMap(({day}) => referencedFacts(day, version)),
   ])
   const made = {
     used: [...new Set([...looked, ...rule.versions.flatMap(({onDay}) => onDay ?? [])])],

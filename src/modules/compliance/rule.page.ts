@@ -1,20 +1,20 @@
 import {
+  type ConditionalRuleDate,
   type Facts,
   type Outcome,
   type Rule,
   type RuleCase,
-  type RuleDateStep,
   type RuleVersion,
   ruleOutcomes,
 } from '#core/rules'
 import {
-  evaluateByClosures,
-  isPracticeDeparture,
+  evaluateCompiledRule,
+  isBreachOfPracticeOnly,
   listRulePeriods,
+  listUnconfirmedRuleParameters,
   type OfficeParameter,
-  outcomeName,
   type RuleCasesResult,
-  unconfirmedNumbers,
+  toDisplayedOutcome,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
 import {pageHead, withQuery} from '#web'
@@ -26,21 +26,21 @@ import type {ResultCount} from './result.ts'
 import {outcomesByUrgency} from './result.ts'
 import {sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams, ruleAuthority} from './result-list.ts'
-import {certaintyCaveat, type ResultViewContext} from './result-view.ts'
-import {describeCondition, describeReference, formatRuleCaseFacts, ruleSentence} from './text.ts'
+import {formatUnconfirmedRuleWarning, type ResultViewContext} from './result-view.ts'
+import {describeCondition, describeReference, formatRuleCaseFacts, formatRuleSummary} from './text.ts'
 
 /**
  * Sums result counts by outcome, each with a link to the filtered list. `fields` holds further query parameters, or
  * null for no links. Pages show `columns`, which separates missed practices from breaches.
  */
-export function outcomeCounts(
+export function sumCountsByOutcome(
   counts: readonly Pick<ResultCount, 'outcome' | 'missed' | 'count'>[],
   {t}: ResultViewContext,
   fields: [string, string][] | null,
 ) {
   const sums = new Map<string, number>()
   for (const {outcome, missed, count} of counts) {
-    const name = outcomeName(outcome, missed)
+    const name = toDisplayedOutcome(outcome, missed)
     sums.set(name, (sums.get(name) ?? 0) + count)
   }
   return outcomesByUrgency.map((outcome) => {
@@ -87,10 +87,10 @@ export function rulesPage(reading: ResultViewContext, counts: readonly ResultCou
     severityWords: t(`rules.severity.${rule.severity}`),
     certainty: rule.citation.certainty,
     certaintyWords: t(`rules.certainty.${rule.citation.certainty}`),
-    doubt: certaintyCaveat(rule, t),
+    doubt: formatUnconfirmedRuleWarning(rule, t),
     versions: rule.versions.map(({from, to}) => ({from, to})),
     settings: rule.versions.at(-1)?.settings ?? [],
-    counts: outcomeCounts(counted.get(rule.id) ?? [], reading, [['rule', rule.id]]),
+    counts: sumCountsByOutcome(counted.get(rule.id) ?? [], reading, [['rule', rule.id]]),
   }))
   return {
     ...pageHead(t('compliance.rule.list.title'), {label: t('compliance.title'), href: compliancePaths.overview}),
@@ -131,11 +131,13 @@ export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cas
     remedy: rule.remedy[lang],
     enforced: rule.enforced?.[lang] ?? null,
     judged: sumResultCounts(counts, {}),
-    counts: outcomeCounts(counts, reading, [['rule', rule.id]]),
+    counts: sumCountsByOutcome(counts, reading, [['rule', rule.id]]),
     versions: rule.versions.toReversed().map((version) => buildVersionView(rule, version, numbers, today, reading)),
     cases: rule.cases.map((each) => {
       const failure = failed.get(each.name)
-      const expectedText = t(`outcome.${outcomeName(each.expect, each.missed ?? isMissedCase(rule, each))}`)
+      const expectedText = t(
+        `outcome.${toDisplayedOutcome(each.expect, each.missed ?? isPracticeDepartureTestCase(rule, each))}`,
+      )
       return {
         name: each.name,
         asOf: each.asOf,
@@ -154,9 +156,11 @@ export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cas
   }
 }
 
-export function isMissedCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
+export function isPracticeDepartureTestCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
   const snapshot = snapshotFacts(rule.subject, facts as Facts, asOf, shippedCalendar())
-  return snapshot !== null && isPracticeDeparture(rule, evaluateByClosures(rule, listRulePeriods(rule, []), snapshot))
+  return (
+    snapshot !== null && isBreachOfPracticeOnly(rule, evaluateCompiledRule(rule, listRulePeriods(rule, []), snapshot))
+  )
 }
 
 /**
@@ -178,7 +182,7 @@ function buildVersionView(
   const periods = listRulePeriods(rule, numbers).filter((period) => period.version === version)
   const parameters = (periods.findLast(({from}) => from <= today) ?? periods[0])?.parameters ?? version.parameters
   const wording = {rule, parameters, lang}
-  const inWords = ({when, day}: RuleDateStep) => ({
+  const inWords = ({when, day}: ConditionalRuleDate) => ({
     when: when ? describeCondition(when, wording) : null,
     on: describeReference(day, wording),
   })
@@ -186,7 +190,7 @@ function buildVersionView(
     from: version.from,
     to: version.to,
     inForce: version.from <= today && (version.to === null || version.to >= today),
-    sentence: ruleSentence(version, wording),
+    sentence: formatRuleSummary(version, wording),
     onDay: version.onDay ? (rule.subject.facts[version.onDay]?.label[lang] ?? version.onDay) : null,
     applies: version.applies ? describeCondition(version.applies, wording) : null,
     requires: describeCondition(version.requires, wording),
@@ -195,7 +199,7 @@ function buildVersionView(
     tooLateWhen: version.tooLateWhen && describeCondition(version.tooLateWhen, wording),
     parameters: Object.entries(parameters).map(([name, value]) => ({
       ...buildParameterView(rule, version, name, value, {lang, t}),
-      unconfirmed: unconfirmedNumbers(rule, version).includes(name),
+      unconfirmed: listUnconfirmedRuleParameters(rule, version).includes(name),
     })),
     note: version.note?.[lang] ?? null,
   }

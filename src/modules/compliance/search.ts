@@ -4,7 +4,7 @@ import {translateCitation} from '#core'
 import type {Catalogue} from '#core/rules/engine'
 import {createObjectCache} from '#lib'
 import type {SearchSource} from '#services/search'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 
@@ -15,7 +15,9 @@ const buildSearchEntries = ({rules}: Catalogue) =>
       id,
       title,
       cited,
-      key: [title.th, title.en, cited, translateCitation('en', cited)].map((text) => searchText(text)).join(' '),
+      key: [title.th, title.en, cited, translateCitation('en', cited)]
+        .map((text) => buildNormalisedSearchText(text))
+        .join(' '),
     }
   })
 

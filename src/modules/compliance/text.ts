@@ -5,8 +5,8 @@ import {
   type FactReference,
   findFactDeclaration,
   formatFactValue,
-  isParameter,
-  isReference,
+  isFactReference,
+  isParameterReference,
   type Operand,
   type RecordedFactValue,
   type Rule,
@@ -56,7 +56,7 @@ export const describeRuleVersion = ({applies, requires}: RuleVersion, wording: R
   })
 
 /** Returns the rule's summary with the parameter values filled in, or a generated description if it has no summary. */
-export const ruleSentence = (version: RuleVersion, wording: RuleTextContext): string =>
+export const formatRuleSummary = (version: RuleVersion, wording: RuleTextContext): string =>
   wording.rule.summary?.[wording.lang].replace(sentencePlaceholderPattern, (_, name) =>
     describeParameter(name, wording),
   ) ?? describeRuleVersion(version, wording)
@@ -79,8 +79,8 @@ function describeDemand(operator: string, expected: string, value: Operand | Rec
 }
 
 function describeOperand(operand: Operand, wording: RuleTextContext, fact: Fact | undefined): string {
-  if (isReference(operand)) return describeReference(operand, wording)
-  return isParameter(operand)
+  if (isFactReference(operand)) return describeReference(operand, wording)
+  return isParameterReference(operand)
     ? describeParameter(operand.parameter, wording)
     : formatFactValue(operand, wording.lang, fact)
 }

@@ -16,9 +16,9 @@ import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {createObjectCache, pluckIds} from '#lib'
 import {isReadablePeriod} from './calendar-duty/calendar-duty.store.ts'
-import {currentRuleCatalogue, type LawDeps, listRulesOfSubject, shippedCatalogue} from './catalogue.ts'
+import {currentRuleCatalogue, type LawDeps, listRulesOfSubject, loadBuiltInRuleCatalogue} from './catalogue.ts'
 import {requiredRuleFacts, usedRuleFacts} from './rule-facts.ts'
-import {fieldVisibilityKey, listRuleSubjects} from './rule-subject.ts'
+import {createFieldVisibilityGrouper, listRuleSubjects} from './rule-subject.ts'
 
 /**
  * Up to this many results, looking up each result's record is faster than listing all records that the user may read.
@@ -42,7 +42,7 @@ const readsManyOfficials = (ability: Ability, field: string): boolean =>
  * @param among limits the condition to these subjects, when the results of a few records are wanted
  * @param counts limits the condition to these rules, each with the number of its results that are wanted
  */
-export function visibleResults(
+export function buildVisibleResultsCondition(
   db: Reader,
   deps: LawDeps,
   ability: Ability,
@@ -64,11 +64,16 @@ export class ResultIdsCondition extends SqlCondition {}
 const maxIds = 500
 
 /**
- * Like `visibleResults`, but only for current results. If the user may see few, the condition lists their IDs, which
+ * Like `buildVisibleResultsCondition`, but only for current results. If the user may see few, the condition lists their IDs, which
  * avoids scanning all other results.
  */
-export const visibleCurrentResults = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
-  (await findFewResultIds(db, cachedVisibilityParts(db, deps, ability))) ?? visibleResults(db, deps, ability)
+export const buildVisibleCurrentResultsCondition = async (
+  db: Reader,
+  deps: LawDeps,
+  ability: Ability,
+): Promise<SqlCondition> =>
+  (await findFewResultIds(db, cachedVisibilityParts(db, deps, ability))) ??
+  buildVisibleResultsCondition(db, deps, ability)
 
 /**
  * Returns a condition that lists the IDs of the user's results, or null if there are too many. It uses `union all`,
@@ -117,7 +122,10 @@ function buildVisibilityParts(
     const oneByOne = counts
       ? rules.reduce((sum, {id}) => sum + (counts.get(id) ?? 0), 0) <= maxIndividualLookups
       : among !== undefined
-    return buildSubjectConditions(db, ability, ruleSubject, kind, rules, {oneByOne, shipped: shippedCatalogue(deps)})
+    return buildSubjectConditions(db, ability, ruleSubject, kind, rules, {
+      oneByOne,
+      shipped: loadBuiltInRuleCatalogue(deps),
+    })
   })
   return parts.map((part) => compileSqlCondition(db, part))
 }
@@ -154,7 +162,7 @@ function buildSubjectConditions(
       ? [sql`(rule_result.subject = ${subject.name} and rule_result.rule_id in (${ruleIds}) and ${readable})`]
       : []
   }
-  const reachOf = fieldVisibilityKey(ability, record)
+  const reachOf = createFieldVisibilityGrouper(ability, record)
   const {needsAll, factsOf} = ruleVisibilityRequirements(shipped)
   const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {

@@ -4,15 +4,15 @@ import {formatResultSentence} from '#core/rules'
 import {formatDay} from '#thai'
 import {hasPendingRecheck} from './check.store.ts'
 import {loadCheckContext} from './check.ts'
-import {type CheckContext, loadFactsForCheck, requestedRules} from './check-steps.ts'
+import {type CheckContext, listRulesToCheck, loadFactsForCheck} from './check-steps.ts'
 import {evaluateRecords} from './evaluate-records.ts'
-import {loadFollowUpMarks} from './follow-up/follow-up.store.ts'
-import {recordsOnPage} from './page-records.ts'
+import {loadFollowUpStatusLookup} from './follow-up/follow-up.store.ts'
+import {findCheckedRecordsForPage} from './page-records.ts'
 import {buildResultPanelItem} from './panel.ts'
 import {type EvaluatedResult, resultRecordUnitId} from './result.ts'
 import {maxResultsOnRecordPage, type RecordSelection, type ResultRow, resultsOfRecords} from './result-list.store.ts'
 import {buildResultViewContext, canSeeRuleValues, restoreEvaluation} from './result-view.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {buildVisibleResultsCondition} from './visible-results.store.ts'
 import {filterVisibleResults, resolveRecordIds} from './warnings.store.ts'
 
 const isWarning = ({outcome}: EvaluatedResult): boolean => outcome === 'breached' || outcome === 'undecided'
@@ -24,13 +24,13 @@ const withoutFilter = (query: RecordSelection): RecordSelection => ({
 
 export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, caller, record, options) => {
   const {lang, isUnfiltered} = options
-  const {own, queries} = await recordsOnPage(deps, caller.ability, record)
+  const {own, queries} = await findCheckedRecordsForPage(deps, caller.ability, record)
   if (queries.length === 0) return []
   const check = await loadCheckContext(deps, caller)
   const rows = (await currentResults(check, isUnfiltered ? queries.map(withoutFilter) : queries)).filter(isWarning)
   const reading = buildResultViewContext(deps, caller.ability, lang)
   const {t} = reading
-  const marks = await loadFollowUpMarks(
+  const marks = await loadFollowUpStatusLookup(
     deps.db,
     rows.filter(({outcome}) => outcome === 'breached'),
     check.asOf,
@@ -63,7 +63,7 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
 
 export const visibleWarnings: NonNullable<Module['visibleWarnings']> = async (deps, ability, stored) => {
   const results = stored.flatMap(({result, ...warning}) => (result ? [{...result, ...warning}] : []))
-  const visible = visibleResults(
+  const visible = buildVisibleResultsCondition(
     deps.db,
     deps,
     ability,
@@ -103,7 +103,7 @@ async function findWarnings(check: CheckContext, query: RecordSelection): Promis
   const ids = await resolveRecordIds(deps.db, query)
   const found: EvaluatedResult[] = []
   for (const ruleSubject of check.subjects.filter(({subject}) => query.known.subjects.includes(subject.name))) {
-    const rules = requestedRules(check, ruleSubject)
+    const rules = listRulesToCheck(check, ruleSubject)
     if (rules.length === 0) continue
     for (let from = 0; from < ids.length; from += batchSize) {
       const records = await loadFactsForCheck(check, deps, ruleSubject, {ids: ids.slice(from, from + batchSize)})

@@ -1,14 +1,14 @@
 import {cliCommand} from '#core'
 import type {Rule} from '#core/rules'
-import {outcomeName} from '#core/rules/engine'
+import {toDisplayedOutcome} from '#core/rules/engine'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {pageHead} from '#web'
 import {buildTrendChart} from '#web/charts'
 import {compliancePaths} from './addresses.ts'
 import {buildOutcomeTiles} from './overview.page.ts'
 import {outcomesByUrgency} from './result.ts'
-import {certaintyCaveat, formatBreachTitle, type ResultViewContext} from './result-view.ts'
-import {outcomeCounts, outcomeHeadings} from './rule.page.ts'
+import {formatBreachTitle, formatUnconfirmedRuleWarning, type ResultViewContext} from './result-view.ts'
+import {outcomeHeadings, sumCountsByOutcome} from './rule.page.ts'
 import type {YearCount, YearRow} from './year.store.ts'
 import {type ComplianceYear, findAdjacentYears, listYearsWithResults, type ResultHistoryCoverage} from './year.ts'
 
@@ -42,7 +42,7 @@ export function yearPage(
   const to = fiscalYearEnd(year)
   const {previous, next} = findAdjacentYears(year, reach)
   const current = source === 'standing'
-  const stood = outcomeCounts(counts, reading, current ? [] : null)
+  const stood = sumCountsByOutcome(counts, reading, current ? [] : null)
   const hasResults = source !== 'none'
   const rules = hasResults ? buildRuleRows(reading, current, counts, begun.counts, mended.counts) : []
   return {
@@ -154,10 +154,10 @@ function buildRuleRows(
       href: compliancePaths.rule(rule.id),
       title: rule.title[lang],
       under: came + went === 0 ? null : t('compliance.year.changed', {begun: came, mended: went}),
-      doubt: certaintyCaveat(rule, t),
+      doubt: formatUnconfirmedRuleWarning(rule, t),
       begun: came,
       mended: went,
-      counts: outcomeCounts(stood, reading, current ? [['rule', rule.id]] : null),
+      counts: sumCountsByOutcome(stood, reading, current ? [['rule', rule.id]] : null),
     }
   })
 }
@@ -186,7 +186,7 @@ function buildPastBreachList(
   rows: readonly YearRow[],
 ) {
   const {t} = reading
-  const of = {counts: counts.filter(({outcome, missed}) => outcomeName(outcome, missed) === 'breached'), rows}
+  const of = {counts: counts.filter(({outcome, missed}) => toDisplayedOutcome(outcome, missed) === 'breached'), rows}
   return changeList(reading, 'breaches', of, {
     title: t('compliance.year.breaches', {day}),
     none: t('compliance.year.noBreach'),
@@ -208,7 +208,7 @@ function changeList(
     const rule = catalogue.rules.get(row.ruleId)
     if (!rule) return []
     const {label, on, became, resultId} = row
-    const note = [formatBreachTitle(rule, {lang, t}), labels.when(row), certaintyCaveat(rule, t)]
+    const note = [formatBreachTitle(rule, {lang, t}), labels.when(row), formatUnconfirmedRuleWarning(rule, t)]
       .filter((part) => part !== null)
       .join(' · ')
     const href = resultId === null ? null : compliancePaths.result(resultId)

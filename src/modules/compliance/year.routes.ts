@@ -4,14 +4,14 @@ import {type Day, fiscalYearStart} from '#thai'
 import {type Ctx, getPageReader, type Routes, show} from '#web'
 import {countBreachSpans} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
-import {checkedDays} from './day-result.store.ts'
+import {listSeparatelyCheckedDates} from './day-result.store.ts'
 import {resultCounts} from './result-counts.store.ts'
 import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
-import {loadYearStatementSummary, ruleTables} from './statement/edition.page.ts'
+import {buildStatementRuleTables, loadYearStatementSummary} from './statement/edition.page.ts'
 import {readVisibleFigures} from './statement/figures.ts'
 import {buildRuleReport, summariseStatementFigures} from './statement/rule-report.ts'
 import {type StatementFigures, statementColumns, sumByRuleGroup, sumStatementTotals} from './statement/statement.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {buildVisibleResultsCondition} from './visible-results.store.ts'
 import {type ComplianceYearData, maxYearListRows, yearPage} from './year.page.ts'
 import {countResultsOnDate, listBreachesOnDate, loadNewBreaches, loadResolvedBreaches} from './year.store.ts'
 import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from './year.ts'
@@ -30,10 +30,16 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const requested = parseStartedFiscalYear(String(ctx.params.year), today)
   if (requested === null) throw notFound()
   const {firstOn, asOf} = await loadCheckState(deps.db)
-  const reach = {firstOn, days: await checkedDays(deps.db), today}
+  const reach = {firstOn, days: await listSeparatelyCheckedDates(deps.db), today}
   const known = resolveComplianceYear(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
-  const read = await loadYearData(deps.db, visibleResults(deps.db, deps, ability), year.year, year.asOf, year.source)
+  const read = await loadYearData(
+    deps.db,
+    buildVisibleResultsCondition(deps.db, deps, ability),
+    year.year,
+    year.asOf,
+    year.source,
+  )
   const reading = buildResultViewContext(deps, ability, ctx.state.lang, known.asOf)
   const figures = year.source === 'none' ? null : await readVisibleFigures(deps, ability, known)
   show(ctx, deps, 'compliance/year/show', {
@@ -52,7 +58,7 @@ function ownFiguresModel(figures: StatementFigures, {lang, t}: ResultViewContext
   const byAuthority = sumByRuleGroup(figures, ({authority}) => t(`compliance.authority.${authority}`))
   return {
     summary: summariseStatementFigures(figures, lang),
-    ruleTables: ruleTables(buildRuleReport(figures, {}, lang), t),
+    ruleTables: buildStatementRuleTables(buildRuleReport(figures, {}, lang), t),
     columns: statementColumns.map((name) => t(`statement.column.${name}`)),
     lines: [...byAuthority, total].map((line) => ({
       name: line.name,

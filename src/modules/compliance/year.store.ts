@@ -3,8 +3,8 @@ import {sql} from 'kysely'
 import {type Database, forceIndexHint, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
-import {lawCauses} from './removal/removal.ts'
-import {notMissedCondition} from './result-list.store.ts'
+import {nonRecordRemovalCauses} from './removal/removal.ts'
+import {excludeGoodPracticeCondition} from './result-list.store.ts'
 
 /** The number of results of a rule with an outcome. */
 export type YearCount = {ruleId: string; outcome: Outcome; missed: number | null; count: number}
@@ -50,13 +50,13 @@ const currentOn = (db: Reader, day: Day, now: ResultSource = currentResultSource
   resultsReplacedSince(db, day),
 ]
 
-export const separateCheckSource = (day: Day): ResultSource => ({
+export const selectRetrospectiveResults = (day: Day): ResultSource => ({
   from: sql`rule_result_of_day as rule_result`,
   where: [sql`rule_result.day = ${day}`],
 })
 
 /** The SQL condition for a breach of law, which excludes departures from good practice. */
-const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${notMissedCondition}`
+const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${excludeGoodPracticeCondition}`
 
 /**
  * The query sources for the breaches that began within a period. A breach can have several history rows, so only its
@@ -96,7 +96,7 @@ const resolvedWithin = (db: Reader, from: Day, to: Day): ResultSource[] => [
       // A breach that ended because the rules changed does not count as resolved.
       sql`not exists (select 1 from removed_breach as removed where removed.subject_id = rule_result.subject_id
         and removed.rule_id = rule_result.rule_id and removed.removed_on = rule_result.ended_on
-        and removed.occurrence = rule_result.occurrence and removed.cause in (${sql.join([...lawCauses])}))`,
+        and removed.occurrence = rule_result.occurrence and removed.cause in (${sql.join([...nonRecordRemovalCauses])}))`,
     ],
   },
 ]
@@ -151,7 +151,7 @@ const none = sql`null`
  * (`checked`).
  */
 export const countResultsOnDate = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
-  countFromSources(db, visible, source === 'kept' ? currentOn(db, day) : [separateCheckSource(day)])
+  countFromSources(db, visible, source === 'kept' ? currentOn(db, day) : [selectRetrospectiveResults(day)])
 
 /** The breaches on a day, oldest first where that is known. */
 export function listBreachesOnDate(
@@ -161,7 +161,7 @@ export function listBreachesOnDate(
   source: 'kept' | 'checked',
   limit: number,
 ) {
-  const sources = source === 'kept' ? currentOn(db, day, currentBreachSource(db)) : [separateCheckSource(day)]
+  const sources = source === 'kept' ? currentOn(db, day, currentBreachSource(db)) : [selectRetrospectiveResults(day)]
   const on = source === 'kept' ? sql`rule_result.since` : none
   const which = sources.map(({from, where}) => ({from, where: [...where, breached]}))
   return listFromSources(db, visible, which, {on, became: none, latest: false}, limit)

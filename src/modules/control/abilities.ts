@@ -1,6 +1,6 @@
 import type {DefineAbilities, Mandate} from '#core'
-import {proposerActions} from '#services/approvals'
-import {assessmentSubject, controlMatters, planSubject, reportSubject, reviewSubject} from './control.ts'
+import {approvalSubmitterPermissions} from '#services/approvals'
+import {assessmentSubject, controlApprovalTypes, planSubject, reportSubject, reviewSubject} from './control.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -30,14 +30,17 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   allow('read', assessmentSubject, {provinceId: overseen})
   allow('read', 'Decision', {
     unitId: {$in: provinces('control-secretary', ...auditors)},
-    matter: {$in: Object.values(controlMatters)},
+    matter: {$in: Object.values(controlApprovalTypes)},
   })
 
   const ownProvinces = {$in: provinces('control-secretary')}
   allow('edit', reportSubject, {unitId: ownProvinces})
   allow('edit', planSubject, {unitId: ownProvinces})
   if (!has(...auditors))
-    allow(proposerActions, 'Decision', {unitId: ownProvinces, matter: {$in: Object.values(controlMatters)}})
+    allow(approvalSubmitterPermissions, 'Decision', {
+      unitId: ownProvinces,
+      matter: {$in: Object.values(controlApprovalTypes)},
+    })
   allow(['return', 'transcribe'], assessmentSubject, {provinceId: ownProvinces})
 
   const actedFor = mandates()

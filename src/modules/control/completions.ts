@@ -1,12 +1,12 @@
-import type {Completion} from '#modules/duties'
+import type {AutoCompletionRule} from '#modules/duties'
 import {bangkokDay, type Day} from '#thai'
 import {planSubject, reportSubject} from './control.ts'
 import {parseRiskSnapshot} from './plan/plan.ts'
-import {firstSentOn} from './report/report.ts'
+import {getReportFirstSentDate} from './report/report.ts'
 import type {PlanTable} from './tables.ts'
 import {findYearlyRecord} from './year.store.ts'
 
-const planCompletion = (dayOf: (plan: PlanTable, earlier: Day | null) => Day | null): Completion => ({
+const planCompletion = (dayOf: (plan: PlanTable, earlier: Day | null) => Day | null): AutoCompletionRule => ({
   hears: [planSubject],
   async dayOf(db, {unitId, fiscalYear}, earlier) {
     const plan = await findYearlyRecord(db, 'riskPlan', unitId, fiscalYear)
@@ -14,7 +14,7 @@ const planCompletion = (dayOf: (plan: PlanTable, earlier: Day | null) => Day | n
   },
 })
 
-export const controlDutyCompletions: Record<string, Completion> = {
+export const controlDutyCompletions: Record<string, AutoCompletionRule> = {
   'risk-plan': planCompletion(({approvedOn}) => approvedOn),
   'corruption-risks': planCompletion(({content, approvedOn, signedOn}, earlier) => {
     const risks = parseRiskSnapshot(content).filter(({kind}) => kind === 'corruption')
@@ -29,7 +29,7 @@ export const controlDutyCompletions: Record<string, Completion> = {
     hears: [reportSubject],
     async dayOf(db, {unitId, fiscalYear}) {
       const report = await findYearlyRecord(db, 'controlReport', unitId, fiscalYear)
-      return report ? firstSentOn(report) : null
+      return report ? getReportFirstSentDate(report) : null
     },
   },
 }

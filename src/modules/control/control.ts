@@ -13,7 +13,11 @@ export const assessmentSubject = 'ControlAssessment'
 export const reviewSubject = 'ControlReview'
 export const planSubject = 'RiskPlan'
 
-export const controlMatters = {certificate: 'control-certificate', plan: 'risk-plan', results: 'risk-report'} as const
+export const controlApprovalTypes = {
+  certificate: 'control-certificate',
+  plan: 'risk-plan',
+  results: 'risk-report',
+} as const
 
 export const fiveComponents = ['environment', 'riskAssessment', 'activities', 'information', 'monitoring'] as const
 export const controlComponents = [...fiveComponents, 'conclusion'] as const satisfies (keyof ControlComponents)[]

@@ -12,14 +12,18 @@ export const controlHomeCrumb = (t: Translate): Crumb => ({label: t('control.nav
  * Creates a form group for the internal control module.
  * @param crumbOf builds the breadcrumb of the form's record, and is omitted for forms that create a record
  */
-export const controlForms = <Base>(router: Routes, deps: Deps, crumbOf?: (record: Base, t: Translate) => Crumb) =>
+export const createControlFormGroup = <Base>(
+  router: Routes,
+  deps: Deps,
+  crumbOf?: (record: Base, t: Translate) => Crumb,
+) =>
   formGroup<Base>(router, deps, {
     messages: 'control',
     keyOf: (name) => `control.step.${name}`,
     above: (record, t) => [controlHomeCrumb(t), ...(crumbOf ? [crumbOf(record, t)] : [])],
   })
 
-export const editableProvince =
+export const createEditableProvinceIdLoader =
   ({db}: Deps, subject: 'ControlReport' | 'RiskPlan') =>
   async (ctx: Ctx): Promise<string> => {
     const unitId = await findDutyProvinceId(db, ctx.state.caller.ability)

@@ -2,18 +2,18 @@
 import {canSome, type Module} from '#core'
 import {dutySubject} from '#modules/duties'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {lateAssessmentBriefing} from './assessment/briefing.ts'
 import {controlDutyCompletions} from './completions.ts'
-import {assessmentSubject, controlMatters, controlPath, reportSubject} from './control.ts'
-import {livePages} from './live.ts'
+import {assessmentSubject, controlApprovalTypes, controlPath, reportSubject} from './control.ts'
+import {controlDisclosurePages} from './live.ts'
 import {riskPlanBriefing} from './plan/briefing.ts'
 import {riskPlans} from './plan/plan.store.ts'
 import {controlReports, controlReviews} from './report/report.store.ts'
 import {yearPanels} from './routes.ts'
-import {planDuty, reportDuty, reportRuleSubject} from './rule-subject.ts'
+import {reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty} from './rule-subject.ts'
 import {assessmentTasks, planTasks, reportTasks} from './tasks.ts'
 
 export const control: Module = {
@@ -31,12 +31,18 @@ export const control: Module = {
     },
   ],
   records: {...controlReports.record, ...controlReviews.record, ...assessments.record, ...riskPlans.record},
-  ruleSubjects: [reportRuleSubject, reportDuty, planDuty],
+  ruleSubjects: [reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty],
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    defineTaskSource(whoCan('write', 'ControlAssessment'), assessmentTasks),
-    defineTaskSource(anyAudience(whoCan('write', 'ControlReview'), whoCan('edit', 'ControlReport')), reportTasks),
-    defineTaskSource(whoCan('edit', 'RiskPlan'), planTasks),
+    defineTaskSource(audienceWithPermission('write', 'ControlAssessment'), assessmentTasks),
+    defineTaskSource(
+      combineTaskAudiences(
+        audienceWithPermission('write', 'ControlReview'),
+        audienceWithPermission('edit', 'ControlReport'),
+      ),
+      reportTasks,
+    ),
+    defineTaskSource(audienceWithPermission('edit', 'RiskPlan'), planTasks),
   ],
   briefing: async (...args) => (await Promise.all([lateAssessmentBriefing(...args), riskPlanBriefing(...args)])).flat(),
   async panels(deps, caller, of, lang) {
@@ -44,22 +50,23 @@ export const control: Module = {
       return [{view: 'control/_recalled', model: {}}]
     return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
   },
-  livePages,
+  livePages: controlDisclosurePages,
   completions: controlDutyCompletions,
   approvalKinds: {
-    [controlMatters.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,
-    [controlMatters.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,
-    [controlMatters.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
+    [controlApprovalTypes.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,
+    [controlApprovalTypes.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,
+    [controlApprovalTypes.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
   },
   paperActs: {
-    'control-assessment-sent': async () => (await import('./assessment/assessment.actions.ts')).assessmentSentPaperAct,
-    'control-report-signed': async () => (await import('./report/report.actions.ts')).controlReportSignedPaperAct,
-    'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).riskPlanApprovedPaperAct,
-    'risk-results-reported': async () => (await import('./plan/plan.actions.ts')).riskResultsPaperAct,
+    'control-assessment-sent': async () =>
+      (await import('./assessment/assessment.actions.ts')).assessmentSubmissionOnPaperHandler,
+    'control-report-signed': async () => (await import('./report/report.actions.ts')).controlReportOnPaperHandler,
+    'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).riskPlanApprovalOnPaperHandler,
+    'risk-results-reported': async () => (await import('./plan/plan.actions.ts')).riskResultsOnPaperHandler,
   },
   issuedDocuments: async () => [
-    (await import('./assessment/assessment.paper.ts')).assessmentSheet,
-    ...Object.values((await import('./report/report.paper.ts')).reportSheets),
-    ...Object.values((await import('./plan/plan.paper.ts')).planSheets),
+    (await import('./assessment/assessment.paper.ts')).controlAssessmentTemplate,
+    ...Object.values((await import('./report/report.paper.ts')).controlReportPrintTemplates),
+    ...Object.values((await import('./plan/plan.paper.ts')).riskPlanPrintTemplates),
   ],
 }

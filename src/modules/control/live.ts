@@ -3,8 +3,8 @@ import type {LivePage} from '#services/live-pages'
 import {listReportAssessments} from './assessment/assessment.store.ts'
 import {publicRisksPage} from './plan/plan.paper.ts'
 import {findControlReview} from './report/report.store.ts'
-import {firstSentOn, parseMergedReport} from './report/report.ts'
-import {longDay, thaiControlText} from './sheet.ts'
+import {getReportFirstSentDate, parseMergedReport} from './report/report.ts'
+import {formatLongThaiDate, thaiControlText} from './sheet.ts'
 import {findYearlyRecord} from './year.store.ts'
 
 /**
@@ -28,17 +28,17 @@ const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
   const days = {
     ...(!onPaper && {'ผู้ตรวจสอบภายในสอบทาน (ปค.6)': review?.state === 'signed' ? review.signedOn : null}),
     'ผู้ว่าราชการจังหวัดลงนาม (ปค.1)': parseMergedReport(report)?.amends?.signedOn ?? report.signedOn,
-    ส่งรายงาน: firstSentOn(report),
+    ส่งรายงาน: getReportFirstSentDate(report),
   }
   const counted = Object.entries(counts).flatMap(([what, those]) => (those ? [[what, String(those.length)]] : []))
-  const dated = Object.entries(days).map(([what, day]) => [what, day ? longDay(day) : 'ยังไม่ได้ดำเนินการ'])
+  const dated = Object.entries(days).map(([what, day]) => [what, day ? formatLongThaiDate(day) : 'ยังไม่ได้ดำเนินการ'])
   return [
     {text: `สถานะ: ${thaiControlText(`state.${report.state}`)}`, table: {head: ['รายการ', 'จำนวน'], rows: counted}},
     {table: {head: ['ขั้นตอน', 'วันที่'], rows: dated}},
   ]
 }
 
-export const livePages = {
+export const controlDisclosurePages = {
   'control-report': reportPage,
   'risk-plan': publicRisksPage('plan'),
   'corruption-risks': publicRisksPage('plan', 'corruption'),

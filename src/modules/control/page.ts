@@ -3,7 +3,7 @@
 
 import type {Deps, Translate} from '#core'
 import {decisionPath, decisionStateBadge, findLastSignerComment, listRecordDecisions} from '#services/approvals'
-import {historyModel, loadTimeline} from '#services/history'
+import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {type Ctx, loadRecordPanels, show, translatorFor} from '#web'
 import {controlHomeCrumb} from './forms.ts'
 import type {AssessmentTable, PlanTable, ReportTable, ReviewTable} from './tables.ts'
@@ -33,7 +33,13 @@ export type ControlPageNotice = {tone: string; title: string; text?: string | nu
 
 const compact = <T>(all: Maybe<T>[] = []): T[] => all.filter((each): each is T => Boolean(each))
 
-export const sectionModel = ({note, facts = [], entries = [], ways: links, ...section}: ControlPageSection) => ({
+export const buildControlSectionView = ({
+  note,
+  facts = [],
+  entries = [],
+  ways: links,
+  ...section
+}: ControlPageSection) => ({
   ...section,
   hasBody: Boolean(note) || facts.length + compact(links).length > 0,
   note: note || null,
@@ -64,7 +70,7 @@ export const toLabelledFacts = (values: Record<string, Maybe<string>>, t: Transl
   Object.entries(values).flatMap(([name, value]) => (value ? [{label: t(`control.field.${name}`), value}] : []))
 
 /** Builds the hyperlink to one of this module's forms, labelled with the form's title. */
-export const stepLink = (name: string, href: string, t: Translate): ControlPageLink => ({
+export const buildControlFormLink = (name: string, href: string, t: Translate): ControlPageLink => ({
   label: t(`control.step.${name}.title`),
   href,
 })
@@ -120,8 +126,8 @@ export async function showControlRecord(
     })),
     next: compact(view.next),
     prints: compact(view.prints),
-    sections: view.sections.map(sectionModel),
-    ...historyModel(history),
+    sections: view.sections.map(buildControlSectionView),
+    ...toHistoryViewModel(history),
   }
   show(ctx, deps, 'control/page', model)
 }

@@ -2,8 +2,8 @@
 // the risk plan approved, or reporting on that plan's results.
 
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
-import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
 import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
 import {planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
@@ -15,7 +15,7 @@ import {findYearlyRecord} from './year.store.ts'
 
 type Year = {fiscalYear: number}
 
-async function nextReportForm(report: ReportTable, context: ResolvingFormContext): Promise<ResolvingForm> {
+async function nextReportForm(report: ReportTable, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {deps, caller} = context
   const path = reportPath(report.id)
   switch (report.state) {
@@ -32,25 +32,28 @@ async function nextReportForm(report: ReportTable, context: ResolvingFormContext
   }
 }
 
-export async function sendingResolvingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFormToFixReportSendingBreach(
+  id: string,
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const report = await reportById(context.deps.db, id)
   return report ? nextReportForm(report, context) : null
 }
 
-export async function reportResolvingForm(
+export async function findFormToFixControlReportBreach(
   {fiscalYear}: Year,
   _fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const report = await findYearlyRecord(context.deps.db, 'controlReport', context.unitId ?? '', fiscalYear)
   return report ? nextReportForm(report, context) : `${reportPath('new')}?year=${fiscalYear}`
 }
 
-export async function planResolvingForm(
+export async function findFormToFixRiskPlanBreach(
   {fiscalYear}: Year,
   _fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, unitId, isPast} = context
   const {db, clock} = deps
   const plan = await findYearlyRecord(db, 'riskPlan', unitId ?? '', fiscalYear)
@@ -61,7 +64,7 @@ export async function planResolvingForm(
     const entry = (await listPaperEntries(db, {subject: planSubject, id: plan.id})).at(-1)
     return entry && plan.state === 'approved' && entry.doneOn === plan.signedOn
       ? `${paperEntryPath(entry.id)}/correction`
-      : findSignatureCorrection(planSubject, plan.id, context)
+      : findFormToCorrectSignature(planSubject, plan.id, context)
   }
   const risks = await listPlannedRisks(db, plan.id)
   if (plan.state === 'draft') return risks.length === 0 ? `${path}/risks/new` : `${path}/proposal`

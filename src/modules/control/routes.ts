@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {dutyById} from '#modules/duties'
 import {type Ctx, type DefinePages, type PanelLoader, show, translatorFor} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
-import {ownAssessments} from './assessment/assessment.store.ts'
+import {listEditableControlAssessments} from './assessment/assessment.store.ts'
 import {
   assessmentPath,
   assessmentSubject,
@@ -13,7 +13,7 @@ import {
   reportPath,
   reportSubject,
 } from './control.ts'
-import {type ControlPageSection, controlStateBadge, sectionModel, stepLink} from './page.ts'
+import {buildControlFormLink, buildControlSectionView, type ControlPageSection, controlStateBadge} from './page.ts'
 import {planRoutes} from './plan/plan.routes.ts'
 import {riskPlans} from './plan/plan.store.ts'
 import {reportRoutes} from './report/report.routes.ts'
@@ -30,7 +30,7 @@ async function buildOverviewSections(
   year?: number,
 ): Promise<ControlPageSection[]> {
   const [own, reported, planned] = await Promise.all([
-    ownAssessments(db, ability),
+    listEditableControlAssessments(db, ability),
     controlReports.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
     riskPlans.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
   ])
@@ -54,7 +54,7 @@ async function buildOverviewSections(
         ...{id, entries},
         title: t(`control.${id}`),
         note: entries.length === 0 && t(`control.none.${id}`),
-        ways: [adds && stepLink(add, `${address('new')}${year ? `?year=${year}` : ''}`, t)],
+        ways: [adds && buildControlFormLink(add, `${address('new')}${year ? `?year=${year}` : ''}`, t)],
       }
     })
 }
@@ -62,7 +62,7 @@ async function buildOverviewSections(
 const overviewPage = async (deps: Deps, caller: Caller, t: Translate) => ({
   title: t('duty.kind.control'),
   crumbs: [{label: t('control.nav'), href: null}],
-  sections: (await buildOverviewSections(deps, caller, t)).map(sectionModel),
+  sections: (await buildOverviewSections(deps, caller, t)).map(buildControlSectionView),
 })
 
 export const yearPanels: PanelLoader = async (deps, caller, {id}, lang) => {
@@ -70,7 +70,7 @@ export const yearPanels: PanelLoader = async (deps, caller, {id}, lang) => {
   const {kind, fiscalYear} = await dutyById(deps.db, id)
   if (kind !== 'control') return []
   const sections = await buildOverviewSections(deps, caller, translator(lang), fiscalYear)
-  return sections.map((section) => ({view: 'control/_section', model: sectionModel(section)}))
+  return sections.map((section) => ({view: 'control/_section', model: buildControlSectionView(section)}))
 }
 
 export const routes: DefinePages = (router, deps) => {

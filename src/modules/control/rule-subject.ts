@@ -5,9 +5,13 @@ import type {RuleSubject} from '#core/rules'
 import {defineCalendarDuty} from '#modules/compliance'
 import {fiscalYearEnd} from '#thai'
 import {controlPath, planSubject, reportSubject} from './control.ts'
-import {firstSentOn, formsSentWith, reportForms} from './report/report.ts'
-import {planResolvingForm, reportResolvingForm, sendingResolvingForm} from './resolving-forms.ts'
-import {firstReportDays, listYearlyRecords, readYearlyRecordBatch} from './year.store.ts'
+import {controlReportFormNumbers, getReportFirstSentDate, listSentFormNumbers} from './report/report.ts'
+import {
+  findFormToFixControlReportBreach,
+  findFormToFixReportSendingBreach,
+  findFormToFixRiskPlanBreach,
+} from './resolving-forms.ts'
+import {listYearlyRecords, loadFirstRiskReportDates, readYearlyRecordBatch} from './year.store.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -21,7 +25,7 @@ export const reportRuleSubject: RuleSubject = {
       fiscalYear: {type: 'int', label: {th: 'ปีงบประมาณ', en: 'fiscal year'}},
       fiscalYearEndsOn: {...dateFact('วันสิ้นปีงบประมาณ', 'last day of the fiscal year'), plan: true},
       filedOn: dateFact('วันที่ส่งรายงาน', 'day it was sent'),
-      formsFiled: {type: 'list', values: reportForms, label: {th: 'แบบ ปค. ที่ส่ง', en: 'forms sent'}},
+      formsFiled: {type: 'list', values: controlReportFormNumbers, label: {th: 'แบบ ปค. ที่ส่ง', en: 'forms sent'}},
     },
   },
   leaves: [reportRule],
@@ -29,7 +33,7 @@ export const reportRuleSubject: RuleSubject = {
   keeper: 'control-secretary',
   facts: async ({db}, which) =>
     (await readYearlyRecordBatch(db, 'controlReport', which))
-      .map((report) => ({...report, sentOn: firstSentOn(report), forms: formsSentWith(report)}))
+      .map((report) => ({...report, sentOn: getReportFirstSentDate(report), forms: listSentFormNumbers(report)}))
       .map(({id, unitId, fiscalYear, sentOn, forms}) => ({
         id,
         unitId,
@@ -41,7 +45,7 @@ export const reportRuleSubject: RuleSubject = {
           formsFiled: sentOn ? forms : [],
         },
       })),
-  mend: (id, _fact, context) => sendingResolvingForm(id, context),
+  mend: (id, _fact, context) => findFormToFixReportSendingBreach(id, context),
   mayMend: (ability, record) => can(ability, 'edit', reportSubject, record),
 }
 
@@ -53,19 +57,19 @@ const yearlyDutyDefaults = {
   recordHref: null,
 } as const
 
-export const reportDuty = defineCalendarDuty({
+export const yearlyControlReportDuty = defineCalendarDuty({
   ...yearlyDutyDefaults,
   rule: reportRule,
   subject: reportRuleSubject.subject,
   name: 'control-year',
   record: reportSubject,
   rows: (db, unitId) => listYearlyRecords(db, 'controlReport', unitId),
-  facts: ({endsOn, row}) => ({fiscalYearEndsOn: endsOn, filedOn: row ? firstSentOn(row) : null}),
-  form: reportResolvingForm,
+  facts: ({endsOn, row}) => ({fiscalYearEndsOn: endsOn, filedOn: row ? getReportFirstSentDate(row) : null}),
+  form: findFormToFixControlReportBreach,
   task: 'calendarDuty.task.controlReport',
 })
 
-export const planDuty = defineCalendarDuty({
+export const yearlyRiskPlanDuty = defineCalendarDuty({
   ...yearlyDutyDefaults,
   rule: 'comptroller-general/risk-plan-yearly',
   subject: {
@@ -83,9 +87,9 @@ export const planDuty = defineCalendarDuty({
   facts: async ({startsOn, row}, {db}) => ({
     plannedOn: row?.approvedOn ?? null,
     fiscalYearStartsOn: startsOn,
-    firstReportedOn: row ? ((await firstReportDays(db, [row.id])).get(row.id) ?? row.reportedOn) : null,
+    firstReportedOn: row ? ((await loadFirstRiskReportDates(db, [row.id])).get(row.id) ?? row.reportedOn) : null,
     lastReportedOn: row?.reportedOn ?? null,
   }),
-  form: planResolvingForm,
+  form: findFormToFixRiskPlanBreach,
   task: 'calendarDuty.task.riskPlan',
 })

@@ -3,8 +3,8 @@
 import type {Deps} from '#core'
 import {textBlock} from '#services/approvals'
 import {
+  blockToPlainLines,
   type DocumentTemplate,
-  linesOfBlock,
   listDocumentEditions,
   loadDocumentEdition,
   readArchivedModel,
@@ -13,7 +13,7 @@ import {
 import {listPaperEntries, type PaperRecordTable, parseScanIds} from '#services/from-paper'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import {assessmentSubject} from './control.ts'
-import {type ControlFormPage, longDay, seeScanText, sheetView} from './sheet.ts'
+import {type ControlFormPage, formatLongThaiDate, paperOnlyFormPlaceholder, sheetView} from './sheet.ts'
 
 type ArchivedLeaf = ControlFormPage & {signature: string[]}
 type ArchivedModel = {title: string; back: string; leaves: [ArchivedLeaf, ...ArchivedLeaf[]]}
@@ -21,11 +21,11 @@ type ArchivedModel = {title: string; back: string; leaves: [ArchivedLeaf, ...Arc
 /** Whether a form only refers to its scan, or has no answer in its table. */
 function hasNoContent({blocks: [first]}: ControlFormPage): boolean {
   if (first?.kind === 'table') return first.rows.length > 0 && first.rows.every(([, answer]) => answer?.text === '-')
-  return first !== undefined && linesOfBlock(first).includes(seeScanText)
+  return first !== undefined && blockToPlainLines(first).includes(paperOnlyFormPlaceholder)
 }
 
 const describePaper = ({paperNumber, doneOn, signer}: PaperRecordTable): string =>
-  `ต้นฉบับ${paperNumber ? `ที่ ${paperNumber} ` : ''}ลงวันที่ ${longDay(doneOn)}${signer ? ` ลงนามโดย ${signer}` : ''}`
+  `ต้นฉบับ${paperNumber ? `ที่ ${paperNumber} ` : ''}ลงวันที่ ${formatLongThaiDate(doneOn)}${signer ? ` ลงนามโดย ${signer}` : ''}`
 
 /**
  * Responds with an unsigned cover sheet that links to the scans, if the requested edition was recorded from paper.
@@ -62,7 +62,7 @@ export async function showScannedForm(
       text: t(edition > shown.edition ? 'print.laterEdition' : 'print.earlierEdition', {edition, day}),
       href: `${ctx.path}?edition=${edition}`,
     }))
-  const blocks = [textBlock(seeScanText), ...(entry ? [textBlock(describePaper(entry))] : [])]
+  const blocks = [textBlock(paperOnlyFormPlaceholder), ...(entry ? [textBlock(describePaper(entry))] : [])]
   const cover = {form: null, head: [title], to: null, wide: false, draft: false, blocks, signature: []}
   await showDocument(ctx, deps, sheetView, {title, crumbs: [], back, leaves: [cover]}, [...scans, ...otherEditions])
   return true

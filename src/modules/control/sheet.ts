@@ -22,7 +22,7 @@ export const sheetView = 'control/print'
  * The placeholder text that refers to the scan of a form which exists only on paper. The code recognises such forms in
  * the archive by this exact text, so it must not change.
  */
-export const seeScanText = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
+export const paperOnlyFormPlaceholder = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
 
 /**
  * One form in a printed document. `form` is the form's code in the upper right corner, and `wide` selects landscape.
@@ -40,15 +40,19 @@ type Signing = {name?: string | null; signature: string | null; on: Day | null; 
  * Builds a warning that the wording of Mukda's internal control (ปค.) forms has not been verified. It appears until the
  * office confirms the wording, and is printed with any unsigned form.
  */
-export async function uncheckedFormNotes(db: Reader, t: Translate, isUnsigned: boolean): Promise<DocumentNote[]> {
+export async function buildUnverifiedWordingWarnings(
+  db: Reader,
+  t: Translate,
+  isUnsigned: boolean,
+): Promise<DocumentNote[]> {
   if (await isSourceConfirmed(db, 'control.formsChecked')) return []
   const key = 'control.recalled'
   return [isUnsigned ? signerNote(t, {key}) : {text: t(key), href: null}]
 }
 
-export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
-export const shortDay = (day: Day | null): string | null => day && formatDay(day, 'th', 'short')
-export const formatFiscalYearEnd = (fiscalYear: number): string => longDay(fiscalYearEnd(fiscalYear))
+export const formatLongThaiDate = (day: Day): string => formatDay(day, 'th', 'long')
+export const formatShortThaiDate = (day: Day | null): string | null => day && formatDay(day, 'th', 'short')
+export const formatFiscalYearEnd = (fiscalYear: number): string => formatLongThaiDate(fiscalYearEnd(fiscalYear))
 export const thaiControlText = (key: string): string => translator('th')(`control.${key}`)
 export const joinNonEmptyLines = (...texts: (string | null | undefined)[]): string => texts.filter(Boolean).join('\n')
 
@@ -67,7 +71,7 @@ export function buildControlDocument(
   const signed = {
     draft: on === null && !isUp,
     signature: on && signature ? readSignatureLines(signature) : [formatSignerNameLine(name), post],
-    date: on ? longDay(on) : '.'.repeat(32),
+    date: on ? formatLongThaiDate(on) : '.'.repeat(32),
   }
   const model = {
     title,
@@ -133,7 +137,7 @@ export function buildControlEvaluationForm(
         rows.map((row, at) => [
           `${at + 1}. ${row.process}`,
           ...[row.risk, row.control, row.evaluation, row.remaining, row.improvement],
-          joinNonEmptyLines(row.agency, row.owner, shortDay(row.dueOn)),
+          joinNonEmptyLines(row.agency, row.owner, formatShortThaiDate(row.dueOn)),
         ]),
       ),
       ...(followed.length > 0 ? [headingBlock('การติดตามผลการปรับปรุงการควบคุมภายในของปีก่อน'), followUp] : []),

@@ -9,7 +9,7 @@ import {assessmentPath, planPath, planSubject, reportPath, reportSubject, review
 import {riskPlans} from './plan/plan.store.ts'
 import {hasPlanYearBegun} from './plan/plan.ts'
 import {listReportsInStates} from './report/report.store.ts'
-import {firstSentOn} from './report/report.ts'
+import {getReportFirstSentDate} from './report/report.ts'
 
 /** Returns a function that gives the legal deadline for sending a fiscal year's control report. */
 export async function loadReportDeadlines(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
@@ -49,7 +49,13 @@ export async function reportTasks(deps: Deps, {ability}: Caller): Promise<Task[]
     .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'edit', reportSubject, it)))
     .map((report) => {
       const {id, state, fiscalYear} = report
-      return task(state, 'report', {fiscalYear}, reportPath(id), firstSentOn(report) ? null : lastDay(fiscalYear))
+      return task(
+        state,
+        'report',
+        {fiscalYear},
+        reportPath(id),
+        getReportFirstSentDate(report) ? null : lastDay(fiscalYear),
+      )
     })
 }
 

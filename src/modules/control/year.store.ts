@@ -1,6 +1,6 @@
 // Queries that find control reports and risk plans by year or unit, and in batches for the compliance rules.
 import {type Reader, type RecordBatch, readBatch} from '#core'
-import {controlMatters, planSubject} from './control.ts'
+import {controlApprovalTypes, planSubject} from './control.ts'
 import type {PlanTable, ReportTable} from './tables.ts'
 
 type Yearly = {controlReport: ReportTable; riskPlan: PlanTable}
@@ -30,13 +30,16 @@ export async function readYearlyRecordBatch<T extends keyof Yearly>(
 }
 
 /** The day on which the governor first saw a report on each plan. The plan itself keeps only the last such day. */
-export async function firstReportDays(db: Reader, planIds: readonly string[]): Promise<Map<string, string | null>> {
+export async function loadFirstRiskReportDates(
+  db: Reader,
+  planIds: readonly string[],
+): Promise<Map<string, string | null>> {
   const rows = await db
     .selectFrom('decision')
     .select(({fn}) => ['subjectId', fn.min<string | null>('closedOn').as('day')])
     .where('subject', '=', planSubject)
     .where('subjectId', 'in', ['', ...planIds])
-    .where('matter', '=', controlMatters.results)
+    .where('matter', '=', controlApprovalTypes.results)
     .where('state', 'in', ['approved', 'noted'])
     .groupBy('subjectId')
     .execute()

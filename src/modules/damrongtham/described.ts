@@ -2,14 +2,14 @@
 import {z} from 'zod'
 import {
   type ApiListDescription,
-  arrangementQuery,
   badge,
   day,
   href,
   id,
-  maybeText,
+  nullableText,
   opaqueObject,
   pickListFields,
+  sortAndCountQueryParams,
   text,
   year,
 } from '#services/api'
@@ -25,7 +25,7 @@ export const lists: Record<string, ApiListDescription> = {
       year: year.describe('A fiscal year of the Buddhist Era.'),
       ...{district: text, topic: text, channel: text, nature: z.enum(matterNatures)},
       concern: z.enum(['unasked']).describe('Those of which nobody has said whom they concern.'),
-      ...arrangementQuery,
+      ...sortAndCountQueryParams,
     },
     item: {
       id,
@@ -39,10 +39,10 @@ export const lists: Record<string, ApiListDescription> = {
       badge,
       receivedOn: day.describe('When the centre received it.'),
       toldOn: day.nullable().describe('When the petitioner first heard of its progress or end; null until then.'),
-      title: maybeText.describe('What it is about; null once it is handed over.'),
+      title: nullableText.describe('What it is about; null once it is handed over.'),
       urgent: z.boolean().describe('It is marked as urgent; false once it is handed over.'),
-      topic: maybeText.describe('One of the centre’s topics; null without one, or once it is handed over.'),
-      place: maybeText.describe('Subdistrict and district; null without them, or once it is handed over.'),
+      topic: nullableText.describe('One of the centre’s topics; null without one, or once it is handed over.'),
+      place: nullableText.describe('Subdistrict and district; null without them, or once it is handed over.'),
     },
     page: {
       ...pickListFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add', 'arrangement', 'counts'),

@@ -2,12 +2,12 @@
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {withRecordCoverage} from '#services/live-pages'
-import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
-import {barAbilities, loadBarActorLinks} from './concern/abilities.ts'
+import {withUnrecordedPeriodNote} from '#services/live-pages'
+import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
+import {complaintExclusionAbilities, loadBarredRecordIds} from './concern/abilities.ts'
 import {backfillMatterBars, propagateMatterBars} from './concern/propagate-bars.ts'
 import {matterReadersHealthCheck} from './concern/readers.ts'
-import {offeredDisputes} from './consumer/consumer.offer.ts'
+import {disputeAgendaProposals} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
 import {disputeRecords} from './consumer/consumer.store.ts'
 import {disputeSubject} from './consumer/consumer.ts'
@@ -17,25 +17,25 @@ import {
   handedOverAgendaListener,
   handedOverItemAbilities,
   loadHandedOverItemIds,
-  matterOfferKind,
+  matterAgendaProposalKind,
 } from './field/committee-offer.ts'
 import {visitRecords} from './field/visit.store.ts'
 import {docketListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
-import {linkCountTasks, linkTasks} from './link/tasks.ts'
+import {loadReferralSummaryTasks, referralTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskPath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
 import {outdatedResultListener} from './notification/listener.ts'
 import {mattersRuleSubject} from './notification/rule-subject.ts'
 import {centreMatterTasks} from './notification/tasks.ts'
-import {openMattersIntake} from './opening/opening.actions.ts'
+import {buildOpenMattersImport} from './opening/opening.actions.ts'
 import {externalExportLayouts} from './outside/outside.store.ts'
-import {externalMattersIntake} from './outside/outside-import.actions.ts'
+import {buildExternalMattersImport} from './outside/outside-import.actions.ts'
 import {permitRuleSubject} from './permission/permission.rule-subject.ts'
 import {permitManuals, permitRequests} from './permission/permission.store.ts'
-import {renewPetitionerKeys} from './petitioner/petitioner.actions.ts'
-import {protectPetitioners} from './petitioner/protect.job.ts'
+import {rebuildPetitionerBlindIndexes} from './petitioner/petitioner.actions.ts'
+import {runPetitionerPrivacyUpgrade} from './petitioner/protect.job.ts'
 import {centreRecordSource} from './records-begin.store.ts'
 import {matterRiskPanels} from './report/agencies.page.ts'
 import {complaintTimesPage} from './report/live.ts'
@@ -44,7 +44,7 @@ import {centreReportingRecord, centreReportingSubject, sentReports} from './repo
 import {centreReportingRuleSubject} from './report/rule-subject.ts'
 import {syncTimelinesWithEvents} from './report/timeline.store.ts'
 import {petitionPortal} from './tell/tell.portal.ts'
-import {matterByReceipt} from './tell/tell.store.ts'
+import {findMatterByReceiptHash} from './tell/tell.store.ts'
 
 export const damrongtham: Module = {
   name: 'damrongtham',
@@ -61,12 +61,12 @@ export const damrongtham: Module = {
       order: 3,
       shows: (ability) => canSome(ability, 'know', matterSubject),
     },
-    link.linkNav,
+    link.referralNav,
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
   portal: {
     ...petitionPortal,
-    senderOf: matterByReceipt,
+    senderOf: findMatterByReceiptHash,
     read: async () => (await import('./tell/tell.routes.ts')).petitionPortalRoutes,
   },
   records: {
@@ -79,52 +79,55 @@ export const damrongtham: Module = {
     ...disputeRecords,
     ...permitManuals.record,
     ...permitRequests.record,
-    ...link.linkRecords,
+    ...link.referralRecords,
   },
   listeners: (deps) => [
     docketListener(deps),
     outdatedResultListener,
     handedOverAgendaListener,
-    ...link.linkListeners,
+    ...link.referralListeners,
     {hears: [matterSubject, 'AgendaItem'], listen: propagateMatterBars},
-    {hears: [matterSubject, link.linkSubject, disputeSubject], listen: syncTimelinesWithEvents},
+    {hears: [matterSubject, link.referralSubject, disputeSubject], listen: syncTimelinesWithEvents},
   ],
   imports: {
-    outside: externalMattersIntake,
-    'open-matters': openMattersIntake,
+    outside: buildExternalMattersImport,
+    'open-matters': buildOpenMattersImport,
   },
   paperActs: {
     'matter-received': async () => ({label: 'matter.field.receivedOn', subject: matterSubject}),
     'petitioner-told': async () => ({label: 'matter.field.toldOn', subject: matterSubject}),
-    'link-answered': async () => ({label: 'link.field.reportedOn', subject: link.linkSubject}),
-    'link-sent': async () => (await import('./link/from-paper.actions.ts')).linkSentPaperAct,
+    'link-answered': async () => ({label: 'link.field.reportedOn', subject: link.referralSubject}),
+    'link-sent': async () => (await import('./link/from-paper.actions.ts')).referralSentOnPaperHandler,
   },
   panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? matterRiskPanels(deps, caller, of, lang)
-      : link.linkPanels(deps, caller, of, lang),
+      : link.referralPanels(deps, caller, of, lang),
   ruleSubjects: [
     disputeRuleSubject,
     permitRuleSubject,
-    link.linkRuleSubject,
+    link.referralRuleSubject,
     mattersRuleSubject,
     centreReportingRuleSubject,
   ],
-  search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
-  offers: {[matterSubject]: matterOfferKind, [disputeSubject]: offeredDisputes},
+  search: {
+    hears: [matterSubject, link.referralSubject],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
+  offers: {[matterSubject]: matterAgendaProposalKind, [disputeSubject]: disputeAgendaProposals},
   livePages: {
-    'complaint-times': withRecordCoverage(centreRecordSource, complaintTimesPage),
+    'complaint-times': withUnrecordedPeriodNote(centreRecordSource, complaintTimesPage),
   },
   ties: async (...whose) =>
-    Object.assign({}, ...(await Promise.all([loadHandedOverItemIds(...whose), loadBarActorLinks(...whose)]))),
+    Object.assign({}, ...(await Promise.all([loadHandedOverItemIds(...whose), loadBarredRecordIds(...whose)]))),
   abilities(define) {
     handedOverItemAbilities(define)
-    barAbilities(define)
+    complaintExclusionAbilities(define)
     if (!define.has('centre-head', 'centre-officer')) return
     const subjects = [
       matterSubject,
       'MatterNote',
-      link.linkSubject,
+      link.referralSubject,
       'LinkEntry',
       'LinkEnclosure',
       'ConsumerDispute',
@@ -140,12 +143,15 @@ export const damrongtham: Module = {
   discreet: true,
   healthChecks: {matters: matterReadersHealthCheck},
   tasks: [
-    defineTaskSource(whoCan('open', 'Link'), linkCountTasks),
-    defineTaskSource(whoCan('edit', 'Matter'), counterTasks),
-    defineTaskSource(anyAudience(whoCan('answer', 'Link'), whoCan('edit', 'Link')), linkTasks),
-    defineTaskSource(whoCan('edit', 'Matter'), centreMatterTasks),
+    defineTaskSource(audienceWithPermission('open', 'Link'), loadReferralSummaryTasks),
+    defineTaskSource(audienceWithPermission('edit', 'Matter'), counterTasks),
+    defineTaskSource(
+      combineTaskAudiences(audienceWithPermission('answer', 'Link'), audienceWithPermission('edit', 'Link')),
+      referralTasks,
+    ),
+    defineTaskSource(audienceWithPermission('edit', 'Matter'), centreMatterTasks),
   ],
-  briefing: link.overdueLinksBriefing,
+  briefing: link.overdueReferralsBriefing,
   overview: centreOverviewCards,
   disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
@@ -154,18 +160,18 @@ export const damrongtham: Module = {
   start: scheduleMatterRecount,
   jobs: {
     [matterRecountJob]: recountMatters,
-    ...link.linkJobs,
-    'damrongtham.protect-petitioners': protectPetitioners,
-    'damrongtham.renew-keys': renewPetitionerKeys,
+    ...link.referralJobs,
+    'damrongtham.protect-petitioners': runPetitionerPrivacyUpgrade,
+    'damrongtham.renew-keys': rebuildPetitionerBlindIndexes,
     'damrongtham.bar-stored': backfillMatterBars,
   },
-  approvalKinds: link.linkApprovals,
-  dispatches: link.linkDispatches,
+  approvalKinds: link.referralApprovals,
+  dispatches: link.referralDispatches,
   issuedDocuments: async () => [
     ...Object.values((await import('./consumer/consumer.papers.ts')).disputeTemplates),
     ...Object.values((await import('./permission/permission.papers.ts')).permitTemplates),
-    await link.loadLinkLetterTemplate(),
-    await link.loadLinkReminderTemplate(),
+    await link.loadReferralLetterTemplate(),
+    await link.loadReferralReminderTemplate(),
     ...Object.values((await import('./report/report.paper.ts')).centreReportTemplates),
     (await import('./notification/letter.ts')).petitionerLetterTemplate,
   ],

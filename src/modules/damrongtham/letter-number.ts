@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {issueRegisterNumber, letterRegister, type NumberedDocument} from '#services/registers'
+import {issueRegisterNumber, letterRegisterCode, type NumberedDocument} from '#services/registers'
 import {letterPrefix} from '#services/settings'
 
 /**
@@ -8,7 +8,7 @@ import {letterPrefix} from '#services/settings'
  * matter.
  */
 export async function takeLetterNumber(tx: Tx, deps: Deps, provinceId: string, holder: Omit<NumberedDocument, 'on'>) {
-  const register = {provinceId, code: letterRegister}
+  const register = {provinceId, code: letterRegisterCode}
   const {number} = await issueRegisterNumber(tx, deps, register, {manner: 'next'}, {...holder, on: tx.today})
   return `${await letterPrefix(tx.db, tx.today)}/${number}`
 }

@@ -1,6 +1,6 @@
-import {listEarliestDates, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 
-export const centreRecordSource: RecordSource = {
+export const centreRecordSource: RecordKeepingStartSource = {
   setting: 'records.centre',
   firstDays: (db) => listEarliestDates(db.selectFrom('matter'), 'receivedOn'),
 }

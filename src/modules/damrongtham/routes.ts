@@ -6,7 +6,7 @@ import {matterEntryRoutes} from './entry/entry.routes.ts'
 import {visitRoutes} from './field/visit.routes.ts'
 import {handoverRoutes} from './handover/handover.routes.ts'
 import {matterJoiningRoutes} from './joining/joining.routes.ts'
-import {linkRoutes} from './link/link.routes.ts'
+import {serviceLinkRoutes} from './link/link.routes.ts'
 import {matterListRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
 import {outingRoutes} from './mobile/outing.routes.ts'
@@ -34,7 +34,7 @@ export const routes: DefinePages = (router, deps) => {
   matterRoutes(router, deps)
   consumerRoutes(router, deps)
   permitRoutes(router, deps)
-  linkRoutes(router, deps)
+  serviceLinkRoutes(router, deps)
   triageRoutes(router, deps)
   concernRoutes(router, deps)
   handoverRoutes(router, deps)

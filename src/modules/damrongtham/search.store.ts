@@ -2,7 +2,7 @@
 // indexed.
 import {canSome, type Reader, visible} from '#core'
 import {createIndexedSource} from '#services/search'
-import {linkPath, linkSubject} from './link/index.ts'
+import {referralPath, referralSubject} from './link/index.ts'
 import {matterNumber, matterPath, matterSubject} from './matter/matter.ts'
 
 const matters = createIndexedSource({
@@ -35,13 +35,13 @@ const letters = createIndexedSource({
       .select(['id', 'letter', 'agencyName', 'sentOn'])
       .where('letter', 'is not', null)
       .where('hidden', '=', 0),
-  follows: {[linkSubject]: 'link.id'},
+  follows: {[referralSubject]: 'link.id'},
   texts: ({letter}) => [letter],
   erasable: true,
   day: ({sentOn}) => sentOn,
-  may: (ability) => canSome(ability, 'open', linkSubject),
-  readable: (ability) => visible(ability, 'open', linkSubject, 'link'),
-  show: ({id, letter, agencyName}) => ({href: linkPath(id), title: letter ?? '', under: agencyName}),
+  may: (ability) => canSome(ability, 'open', referralSubject),
+  readable: (ability) => visible(ability, 'open', referralSubject, 'link'),
+  show: ({id, letter, agencyName}) => ({href: referralPath(id), title: letter ?? '', under: agencyName}),
 })
 
 export const sources = [matters, letters]

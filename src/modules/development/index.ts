@@ -2,14 +2,14 @@
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {withRecordCoverage} from '#services/live-pages'
-import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {withUnrecordedPeriodNote} from '#services/live-pages'
+import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {courseParticipants, courses} from './course/course.ts'
 import {decorationProposals, decorationsNav} from './decoration/decoration.ts'
-import {decorationsIntake} from './decoration/import.actions.ts'
+import {buildDecorationsImport} from './decoration/import.actions.ts'
 import {
   decorationListType,
-  developmentApprovalActName,
+  developmentApprovalOnPaperKey,
   developmentDocumentSubject,
   developmentDocuments,
   developmentDocumentTypes,
@@ -47,8 +47,8 @@ export const development: Module = {
   ],
   paperActs: {
     'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'}),
-    [developmentApprovalActName]: async () =>
-      (await import('./document/document.actions.ts')).developmentApprovalPaperAct,
+    [developmentApprovalOnPaperKey]: async () =>
+      (await import('./document/document.actions.ts')).developmentApprovalOnPaperHandler,
   },
   approvalKinds: {
     [developmentPlanType]: async () =>
@@ -58,17 +58,23 @@ export const development: Module = {
   },
   issuedDocuments: async () =>
     developmentDocumentTypes.map((await import('./document/document.paper.ts')).developmentDocumentTemplate),
-  imports: {decorations: decorationsIntake},
+  imports: {decorations: buildDecorationsImport},
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    defineTaskSource(anyAudience(whoCan('approve', 'IndividualPlan'), whoCan('edit', 'Course')), developmentTasks),
+    defineTaskSource(
+      combineTaskAudiences(
+        audienceWithPermission('approve', 'IndividualPlan'),
+        audienceWithPermission('edit', 'Course'),
+      ),
+      developmentTasks,
+    ),
   ],
   panels: async (deps, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject) ? developmentPanels(deps, caller, of, lang) : [],
   livePages: {
     'development-plan': developmentPlanLivePage,
-    'development-report': withRecordCoverage(developmentRecordSource, developmentReportLivePage),
+    'development-report': withUnrecordedPeriodNote(developmentRecordSource, developmentReportLivePage),
   },
   completions: {
     'development-plan': {

@@ -1,4 +1,4 @@
-import {anyTable, type Reader} from '#core'
+import {asUntypedDatabase, type Reader} from '#core'
 import {fullName} from '#thai'
 
 export const officialNameColumns = ['official.title', 'official.firstName', 'official.surname'] as const
@@ -7,7 +7,7 @@ export const officialNameColumns = ['official.title', 'official.firstName', 'off
 export const createOfficialNameLookup =
   (table: 'courseParticipant' | 'individualPlan') =>
   async (db: Reader, ids: string[]): Promise<Map<string, string>> => {
-    const rows = await anyTable(db)
+    const rows = await asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .select(['id', 'officialId'])
       .where('id', 'in', ids)

@@ -1,9 +1,9 @@
 import {findFirstYearWithDeletions} from '#services/disposal'
-import {listEarliestDates, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 import {fiscalYearStart} from '#thai'
 import {individualPlanSubject} from './plan/plan.ts'
 
-export const developmentRecordSource: RecordSource = {
+export const developmentRecordSource: RecordKeepingStartSource = {
   setting: 'records.development',
   async firstDays(db) {
     const deleted = await findFirstYearWithDeletions(db, individualPlanSubject)

@@ -4,13 +4,13 @@ import {notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
 import {type Ctx, parseQueryParams} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {developmentYearPath, developmentYearSubject} from './year/year.ts'
 
 type Period = {startsOn: Day; endsOn: Day}
 
 export const validateStartBeforeEnd = ({startsOn, endsOn}: Partial<Period>) =>
-  startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
+  startsOn && endsOn && endsOn < startsOn ? [buildFieldError('endsOn', 'development.problem.backwards')] : []
 
 /**
  * Returns the province and the fiscal year in the URL, defaulting to the current year, and checks the permission for

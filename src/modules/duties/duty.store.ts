@@ -17,7 +17,7 @@ import {
   withEvents,
 } from '#core'
 import {notFound} from '#lib'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import {
   type DutyKind,
   type DutyTable,
@@ -66,12 +66,15 @@ export const duties = entity('duty', {
       const tables = {area: 'duties', unitId: {$in: provinces(...Object.values(editorRolesByDutyKind).flat())}}
       allow('read', 'SentTable', {...tables, accountId: actor.accountId})
       allow(['read', 'edit'], 'TableAnswer', tables)
-      allow(proposerActions, 'Decision', {
+      allow(approvalSubmitterPermissions, 'Decision', {
         matter: 'pmqa-assessment',
         unitId: {$in: provinces(...editorRolesByDutyKind.pmqa)},
       })
       for (const matter of ['ethics-plan', 'ethics-report'])
-        allow(proposerActions, 'Decision', {matter, unitId: {$in: provinces(...editorRolesByDutyKind.ethics)}})
+        allow(approvalSubmitterPermissions, 'Decision', {
+          matter,
+          unitId: {$in: provinces(...editorRolesByDutyKind.ethics)},
+        })
       if (actor.accountId) allow(['read', 'answer'], dutyItemSubject, {ownerId: actor.accountId})
     },
   },
@@ -153,7 +156,7 @@ export const listDutyItems = (db: Reader, dutyId: string) =>
  * Lists the checklist items, in open duty years, that one of the named `AutoCompletionRule`s can mark as done. Such a
  * rule marks an item as done automatically when a matching record exists in Mukda.
  */
-export const listItemsByCompletion = (db: Reader, names: readonly string[]) =>
+export const listAutoCompletableDutyItems = (db: Reader, names: readonly string[]) =>
   db
     .selectFrom('dutyItem')
     .innerJoin('duty', 'duty.id', 'dutyItem.dutyId')

@@ -4,7 +4,7 @@ import type {Deps, Translate} from '#core'
 import {type Problem, readJson} from '#lib'
 import type {Day} from '#thai'
 import {type Crumb, type Ctx, field, formGroup, type Input, type Routes} from '#web'
-import {choices, problemAt} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema} from '#web/fields'
 import {type DutyItemTable, dutyItemPath} from './duty.ts'
 import {type DutyItemContext, requireDutyItem} from './year/load.ts'
 
@@ -37,11 +37,11 @@ export const parseItemRequirements = ({demands}: DutyItemTable): string[] => rea
  * Builds a checkbox for each of an item's requirements. The form submits indexes, which are parsed into the texts of
  * the requirements met.
  */
-export function metRequirementsField(demands: readonly string[]) {
+export function buildRequirementCheckboxes(demands: readonly string[]) {
   const options = demands.map((label, at) => ({value: String(at), label}))
   return field.custom(
     {kind: 'checkboxes', label: 'dutyItem.field.met', options, optional: true},
-    choices(options.map(({value}) => value)).transform((ticks) =>
+    multipleChoiceSchema(options.map(({value}) => value)).transform((ticks) =>
       demands.filter((_, at) => ticks.includes(String(at))),
     ),
   )
@@ -55,7 +55,9 @@ export function listMetRequirementIndexes(item: DutyItemTable): number[] {
 
 /** Returns a validation problem for each of these dates that is in the future. */
 export const validateDatesNotInFuture = (days: Record<string, Day | null | undefined>, {clock}: Deps): Problem[] =>
-  Object.entries(days).flatMap(([name, day]) => (day && day > clock.today() ? problemAt(name, 'ethics.dayAhead') : []))
+  Object.entries(days).flatMap(([name, day]) =>
+    day && day > clock.today() ? buildFieldError(name, 'ethics.dayAhead') : [],
+  )
 
 export const removalFields = {
   remove: field.checkbox({label: 'duty.removeEntry', optional: true}),
@@ -63,4 +65,4 @@ export const removalFields = {
 }
 
 export const validateRemovalReason = ({remove, reason}: Partial<Input<typeof removalFields>>): Problem[] =>
-  remove && reason === null ? [problemAt('reason', 'form.required')] : []
+  remove && reason === null ? [buildFieldError('reason', 'form.required')] : []

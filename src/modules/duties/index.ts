@@ -3,18 +3,18 @@
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {allUsersAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {allUsersAudience, audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {calendarPanel} from './calendar/calendar.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
-import {ethicsCompletions} from './ethics/completions.ts'
+import {ethicsAutoCompletionRules} from './ethics/completions.ts'
 import {ethicsRecordSource, ethicsRecords} from './ethics/ethics.store.ts'
 import {conductBreachSubject, ethicsPath} from './ethics/ethics.ts'
 import {conductBreachPanel, ethicsAdviceTasks} from './ethics/panels-and-tasks.ts'
 import {buildEthicsReport, ethicsCodeLivePage} from './ethics/report.ts'
-import {listDutyCompletions} from './item/completion.ts'
+import {listAutoCompletionRules} from './item/completion.ts'
 import {backfillDutyCompletions, createCompletionListener} from './item/item.actions.ts'
-import {checklistIntake} from './list/list.actions.ts'
+import {buildChecklistImport} from './list/list.actions.ts'
 import {yearlyDutyRuleSubjects} from './office-year.ts'
 import {openness} from './openness/index.ts'
 import {pmqaScorePage} from './pmqa/pmqa.paper.ts'
@@ -24,7 +24,7 @@ import {dutyItemTasks, lateDutiesBriefing, lateDutyItemTasks} from './tasks.ts'
 
 export {dutyById, findDutyProvinceId, findDutyYear, listDutyItems, provinceStaffRoles} from './duty.store.ts'
 export {type DutyKind, dutyPath, dutySubject} from './duty.ts'
-export type {Completion} from './item/completion.ts'
+export type {AutoCompletionRule} from './item/completion.ts'
 export {openDuty} from './year/year.actions.ts'
 
 export const duties: Module = {
@@ -62,9 +62,9 @@ export const duties: Module = {
     },
   },
   tasks: [
-    defineTaskSource(whoCan('edit', 'DutyItem'), lateDutyItemTasks),
+    defineTaskSource(audienceWithPermission('edit', 'DutyItem'), lateDutyItemTasks),
     defineTaskSource(allUsersAudience, dutyItemTasks),
-    defineTaskSource(whoCan('answer', 'EthicsQuestion'), ethicsAdviceTasks),
+    defineTaskSource(audienceWithPermission('answer', 'EthicsQuestion'), ethicsAdviceTasks),
     ...openness.tasks,
   ],
   briefing: lateDutiesBriefing,
@@ -77,11 +77,11 @@ export const duties: Module = {
     'ethics-report': Object.assign(buildEthicsReport, {alsoCounts: ethicsRecordSource}),
     'pmqa-score': pmqaScorePage,
   },
-  imports: {'duty-list': checklistIntake},
-  completions: ethicsCompletions,
+  imports: {'duty-list': buildChecklistImport},
+  completions: ethicsAutoCompletionRules,
   listeners: (deps) => [
     {
-      hears: [dutySubject, ...listDutyCompletions(deps.modules).flatMap(([, {hears}]) => hears)],
+      hears: [dutySubject, ...listAutoCompletionRules(deps.modules).flatMap(([, {hears}]) => hears)],
       listen: createCompletionListener(deps),
     },
   ],
@@ -92,11 +92,11 @@ export const duties: Module = {
     advice: async () => (await import('./disposal/questions.store.ts')).disposableEthicsQuestions,
   },
   paperActs: {
-    'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApprovalPaperAct,
+    'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApprovalOnPaperHandler,
     'ethics-plan-approved': async () =>
-      (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('plan'),
+      (await import('./ethics/document.actions.ts')).buildEthicsApprovalOnPaperHandler('plan'),
     'ethics-report-approved': async () =>
-      (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('report'),
+      (await import('./ethics/document.actions.ts')).buildEthicsApprovalOnPaperHandler('report'),
     'misconduct-ordered': async () => ({label: 'misconduct.one', subject: conductBreachSubject}),
   },
   approvalKinds: {

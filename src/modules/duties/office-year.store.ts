@@ -7,13 +7,13 @@ import {findEthicsYear} from './ethics/ethics.store.ts'
 import {sendsOwnEthicsReport} from './ethics/ethics.work.ts'
 import {loadChecklist} from './list/list.ts'
 import {findPublishingDeadline, listItaPhases} from './openness/disclosure.ts'
-import {opennessFacts, summarisePublications} from './openness/year-facts.ts'
+import {loadOpennessComplianceFacts, summarisePublications} from './openness/year-facts.ts'
 
 type Year = DutyPeriodData<DutyTable>
 
-export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}: Deps) {
+export async function loadEthicsComplianceFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}: Deps) {
   if (row?.destroyedOn) return null
-  const published = await opennessFacts(db, ownerId, fiscalYear)
+  const published = await loadOpennessComplianceFacts(db, ownerId, fiscalYear)
   return {
     ...published,
     disclosureItemsUnpublished: published.disclosureItemsUnpublished ?? undefined,
@@ -28,7 +28,7 @@ export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}
  * Loads the rule facts on a year's public disclosures. If the duty year has not been opened, every checklist item
  * counts as unpublished.
  */
-export async function disclosureFacts({fiscalYear, row, day}: Year, deps: Deps) {
+export async function loadDisclosureComplianceFacts({fiscalYear, row, day}: Year, deps: Deps) {
   if (row?.destroyedOn) return null
   if (row) {
     const {closesOn, unpublished, latest} = await summarisePublications(deps.db, row, day)
@@ -65,7 +65,7 @@ export const findPmqaSubmission = (db: Reader, dutyId: string) =>
  * Loads the rule facts on a year's PMQA submission. The first submission counts for the deadline, even if the
  * assessment was amended later.
  */
-export async function pmqaSubmissionFacts({endsOn, row}: Year, {db}: Deps) {
+export async function loadPmqaComplianceFacts({endsOn, row}: Year, {db}: Deps) {
   if (row?.destroyedOn) return null
   const assessment = row && (await findPmqaSubmission(db, row.id))
   return {fiscalYearEndsOn: endsOn, submittedOn: assessment?.firstSubmittedOn ?? assessment?.submittedOn ?? null}

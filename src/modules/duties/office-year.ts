@@ -6,13 +6,13 @@ import type {Subject} from '#core/rules'
 import {defineCalendarDuty} from '#modules/compliance'
 import {listDutyYears} from './duty.store.ts'
 import {type DutyKind, dutiesPath, dutyItemSubject, dutyPath, dutySubject} from './duty.ts'
-import {disclosureFacts, ethicsFacts, pmqaSubmissionFacts} from './office-year.store.ts'
+import {loadDisclosureComplianceFacts, loadEthicsComplianceFacts, loadPmqaComplianceFacts} from './office-year.store.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 import {
-  disclosureResolvingForm,
-  ethicsReportResolvingForm,
-  giftPolicyResolvingForm,
-  pmqaSubmissionResolvingForm,
+  findFormToFixDisclosureBreach,
+  findFormToFixEthicsReportBreach,
+  findFormToFixGiftPolicyBreach,
+  findFormToFixPmqaSubmissionBreach,
 } from './resolving-forms.ts'
 
 const subject: Subject = {
@@ -70,8 +70,8 @@ export const yearlyDutyRuleSubjects = [
     rule: 'civil-service/ethics-report-in-october',
     subject,
     leaves: [giftRule, disclosureRule],
-    facts: ethicsFacts,
-    form: ethicsReportResolvingForm,
+    facts: loadEthicsComplianceFacts,
+    form: findFormToFixEthicsReportBreach,
     task: 'calendarDuty.task.ethics',
   }),
   defineCalendarDuty({
@@ -79,8 +79,8 @@ export const yearlyDutyRuleSubjects = [
     rule: giftRule,
     subject,
     name: 'gift-policy-year',
-    facts: ethicsFacts,
-    form: giftPolicyResolvingForm,
+    facts: loadEthicsComplianceFacts,
+    form: findFormToFixGiftPolicyBreach,
     task: 'calendarDuty.task.giftPolicy',
   }),
   defineCalendarDuty({
@@ -88,8 +88,8 @@ export const yearlyDutyRuleSubjects = [
     rule: disclosureRule,
     subject,
     name: 'openness-year',
-    facts: disclosureFacts,
-    form: disclosureResolvingForm,
+    facts: loadDisclosureComplianceFacts,
+    form: findFormToFixDisclosureBreach,
     task: 'calendarDuty.task.openness',
   }),
   defineCalendarDuty({
@@ -97,8 +97,8 @@ export const yearlyDutyRuleSubjects = [
     rule: 'public-sector-development/pmqa-submitted',
     subject: pmqaRuleSubject.subject,
     name: 'pmqa-year',
-    facts: pmqaSubmissionFacts,
-    form: pmqaSubmissionResolvingForm,
+    facts: loadPmqaComplianceFacts,
+    form: findFormToFixPmqaSubmissionBreach,
     task: 'calendarDuty.task.pmqa',
   }),
 ]

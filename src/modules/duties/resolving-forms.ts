@@ -1,6 +1,6 @@
 // Finds the form on which a user can fix a yearly duty's breach of a compliance rule.
 import {can, type Reader, rowById} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {giftPolicyPath} from '#modules/integrity'
 import {findSignatureForm} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
@@ -20,15 +20,18 @@ const reopeningForm = ({id, destroyedOn}: DutyTable) => (destroyedOn ? null : `$
 
 /** Wraps a form finder, so that it returns the form for opening or reopening the duty year if that year is not open. */
 const inOpenYear =
-  (kind: DutyKind, findForm: (db: Reader, duty: DutyTable, context: ResolvingFormContext) => Promise<ResolvingForm>) =>
-  async ({fiscalYear}: Year, _fact: string, context: ResolvingFormContext): Promise<ResolvingForm> => {
+  (
+    kind: DutyKind,
+    findForm: (db: Reader, duty: DutyTable, context: FormToFixBreachContext) => Promise<FormToFixBreach>,
+  ) =>
+  async ({fiscalYear}: Year, _fact: string, context: FormToFixBreachContext): Promise<FormToFixBreach> => {
     const {db} = context.deps
     const duty = await findDutyYear(db, context.unitId ?? '', kind, fiscalYear)
     if (!duty) return `${dutyPath('new')}?kind=${kind}&year=${fiscalYear}`
     return duty.closedOn ? reopeningForm(duty) : findForm(db, duty, context)
   }
 
-export const ethicsReportResolvingForm = inOpenYear(
+export const findFormToFixEthicsReportBreach = inOpenYear(
   'ethics',
   async (db, {id}) => `${ethicsYearPath(id)}/${(await findEthicsYear(db, id)) ? 'sending' : 'responsible'}`,
 )
@@ -43,7 +46,7 @@ const publicationForm = ({id, state, page}: DutyItemTable) =>
 const publicationDateForm = ({id, itemId, url}: DisclosureSummary) =>
   disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
 
-export const disclosureResolvingForm = inOpenYear('openness', async (db, duty) => {
+export const findFormToFixDisclosureBreach = inOpenYear('openness', async (db, duty) => {
   const {unpublished, latest} = await summarisePublications(db, duty)
   if (unpublished[0]) return publicationForm(unpublished[0])
   return latest ? publicationDateForm(latest) : `${dutyPath(duty.id)}/item`
@@ -58,11 +61,11 @@ const giftReportForm = inOpenYear('openness', async (db, duty) => {
   return item ? publicationForm(item) : `${dutyPath(duty.id)}/item`
 })
 
-export async function giftPolicyResolvingForm(
+export async function findFormToFixGiftPolicyBreach(
   year: Year,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   if (fact !== 'giftPolicyDeclaredOn') return giftReportForm(year, fact, context)
   const {deps, caller, unitId} = context
   const isOver = year.fiscalYear < fiscalYearOf(deps.clock.today())
@@ -83,7 +86,7 @@ const submissionSteps: Record<PmqaStage, string | null> = {
   'plan-running': 'correction',
 }
 
-export const pmqaSubmissionResolvingForm = inOpenYear('pmqa', async (db, {id}, context) => {
+export const findFormToFixPmqaSubmissionBreach = inOpenYear('pmqa', async (db, {id}, context) => {
   const step = submissionSteps[(await findPmqaSubmission(db, id))?.state ?? 'profile']
   return step ? pmqaYearPath(id, step) : findSignatureForm(dutySubject, id, context)
 })
@@ -93,11 +96,11 @@ export const pmqaSubmissionResolvingForm = inOpenYear('pmqa', async (db, {id}, c
  * be changed only through the amendment form. After the external assessor's result is recorded, only the assessor's
  * score can be corrected.
  */
-export async function pmqaAssessmentResolvingForm(
+export async function findFormToFixPmqaAssessmentBreach(
   id: string,
   fact: string,
-  {deps: {db}}: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  {deps: {db}}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const duty = await rowById(db, 'duty', id)
   if (duty?.closedOn) return reopeningForm(duty)
   if (!duty) return null

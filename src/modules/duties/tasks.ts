@@ -2,7 +2,7 @@
 // owner.
 import {type Caller, canSome, type Deps} from '#core'
 import {type BriefingContribution, literalMessage} from '#services/briefing'
-import {countTask, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks, type Task} from '#services/tasks'
 import {dutyItemPath, dutyItemSubject} from './duty.ts'
 import {hasOpenDutyItems, listLateOrUnownedItems, listOpenItemsByAccount} from './item/summary.store.ts'
 import {lateDutyItemsPath} from './tabs.ts'
@@ -29,7 +29,11 @@ export async function lateDutyItemTasks({db, clock}: Deps, {ability}: Caller): P
     form: dutyItemPath(item.id),
     dueOn: item.dueOn !== null && item.dueOn < today ? item.dueOn : null,
   }))
-  return countTask('duty.tile', items.length, lateDutyItemsPath, {about: {key: 'duty.tileAbout'}, dueOn, items: named})
+  return buildSummaryTask('duty.tile', items.length, lateDutyItemsPath, {
+    about: {key: 'duty.tileAbout'},
+    dueOn,
+    items: named,
+  })
 }
 
 export async function lateDutiesBriefing({db, clock}: Deps, {ability}: Caller): Promise<BriefingContribution[]> {

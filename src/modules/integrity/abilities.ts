@@ -1,5 +1,5 @@
 import {type Abilities, approverOffices, type DefineAbilities, type Office} from '#core'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import {deniedRequestsKey, docketDutiesKey, expiredDocketDutiesKey, managedRequestsKey} from './actor-links.ts'
 import {
   caseManagerRoles,
@@ -114,7 +114,7 @@ function approvalAbilities(define: Abilities): void {
   allow('recall', 'Decision', {id: {$in: ownDecisions}})
   // Users may manage the approval requests that they submitted. If a user loses access to the docket, those requests
   // appear in `barred`, and the `forbid` rule below overrides this permission.
-  allow(proposerActions, 'Decision', {matter, proposedBy: define.actor.accountId})
+  allow(approvalSubmitterPermissions, 'Decision', {matter, proposedBy: define.actor.accountId})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
   // Unlike other approval requests, these do not stay accessible to a past signer who no longer holds the office.
   const otherOffices = {

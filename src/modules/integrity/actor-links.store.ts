@@ -2,7 +2,7 @@ import {type ExpressionBuilder, sql} from 'kysely'
 import {type Actor, cachedQuery, type Database, type Reader} from '#core'
 import type {Day} from '#thai'
 import {caseManagerRoles} from './docket/docket.ts'
-import {expiredDutyCondition} from './docket/duty-over.store.ts'
+import {expiredAssignmentCondition} from './docket/duty-over.store.ts'
 
 const maxRecentlyEnded = 20
 
@@ -10,7 +10,9 @@ type AccessQueryParams = Pick<Actor, 'accountId' | 'officialId'> & {ownDesks: st
 
 const queryAccessRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}: AccessQueryParams) => {
   const activeDuties = db.selectFrom('docketDuty').where('accountId', '=', accountId).where('endedOn', 'is', null)
-  const own = activeDuties.where('restedOn', 'is', null).where((where) => where.not(expiredDutyCondition(db, day)))
+  const own = activeDuties
+    .where('restedOn', 'is', null)
+    .where((where) => where.not(expiredAssignmentCondition(db, day)))
   const tie = (name: string) => sql.lit(name).as('tie')
   const isKeeper = (where: ExpressionBuilder<Database, 'docket'>) =>
     where.or([
@@ -47,7 +49,7 @@ const queryAccessRows = cachedQuery((db: Reader, {accountId, officialId, ownDesk
         .where((where) => where.not(where.or([isKeeper(where), where('docket.id', 'in', own.select('docketId'))]))),
     )
     .union(own.select([tie('duties'), sql<string>`duty`.as('id')]))
-    .union(activeDuties.where(expiredDutyCondition(db, day)).select([tie('lapsed'), 'id']))
+    .union(activeDuties.where(expiredAssignmentCondition(db, day)).select([tie('lapsed'), 'id']))
 })
 
 /**
@@ -66,7 +68,7 @@ const queryAnyInvolvement = cachedQuery(
       .limit(1),
 )
 
-export async function selectDocketActorLinks(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
+export async function selectUserDocketAccessLists(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
   const ownDesks = caseManagerRoles.filter((desk) => grants.some(({role}) => role === desk))
   const takesPart = ownDesks.length > 0 || (await queryAnyInvolvement(db, {accountId, officialId})).length > 0
   const rows = takesPart ? await queryAccessRows(db, {accountId, officialId, ownDesks, day}) : []

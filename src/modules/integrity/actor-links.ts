@@ -2,7 +2,7 @@
 // one of these lists must refresh the permissions.
 
 import type {ActorLinks, LoadActorLinks} from '#core'
-import {selectDocketActorLinks} from './actor-links.store.ts'
+import {selectUserDocketAccessLists} from './actor-links.store.ts'
 
 declare module '#core' {
   interface ActorLinkLists {
@@ -27,7 +27,7 @@ export const deniedRequestsKey = 'integrity.barred-papers'
 
 export const loadIntegrityActorLinks: LoadActorLinks = async (db, actor, day): Promise<ActorLinks> => {
   if (actor.kind !== 'account') return {}
-  const {duties, lapsed, kept, barred} = await selectDocketActorLinks(db, actor, day)
+  const {duties, lapsed, kept, barred} = await selectUserDocketAccessLists(db, actor, day)
   return {
     [docketDutiesKey]: duties,
     [expiredDocketDutiesKey]: lapsed,

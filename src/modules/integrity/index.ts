@@ -2,12 +2,12 @@
 
 import {canSome, type Module} from '#core'
 import {scheduleJob} from '#services/jobs'
-import {withRecordCoverage} from '#services/live-pages'
-import {anyAudience, anyOfficial, defineTaskSource, whoCan} from '#services/tasks'
+import {withUnrecordedPeriodNote} from '#services/live-pages'
+import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {loadIntegrityActorLinks} from './actor-links.ts'
 import {docketDeadlineTasks} from './clock/tasks.ts'
-import {complainantByReceipt, unsealingTasks} from './complainant/complainant.store.ts'
+import {complainantByReceipt, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
 import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
 import {complaintsPath, disciplineDocumentType, docketStepSubject, docketSubject} from './docket/docket.ts'
@@ -115,11 +115,14 @@ export const integrity: Module = {
   discreet: true,
   tasks: [
     defineTaskSource(({ability}) => canAccessSomeDocket(ability, 'assign'), accountConfirmationTasks),
-    defineTaskSource(whoCan('assign', 'Docket'), custodianTasks),
-    defineTaskSource(anyOfficial, ownCaseTasks),
-    {concerns: whoCan('assign', 'Docket'), read: unsealingTasks},
+    defineTaskSource(audienceWithPermission('assign', 'Docket'), custodianTasks),
+    defineTaskSource(allOfficialsAudience, ownCaseTasks),
+    {concerns: audienceWithPermission('assign', 'Docket'), read: listIdentityRevealReviewTasks},
     defineTaskSource(({ability}) => canAccessSomeDocket(ability), docketDeadlineTasks),
-    defineTaskSource(anyAudience(whoCan('read', 'Gift'), whoCan('read', 'PostChange')), giftTasks),
+    defineTaskSource(
+      combineTaskAudiences(audienceWithPermission('read', 'Gift'), audienceWithPermission('read', 'PostChange')),
+      giftTasks,
+    ),
   ],
   listeners: (deps) => [
     {hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'], listen: syncDocketAccess},
@@ -139,19 +142,19 @@ export const integrity: Module = {
   },
   livePages: {
     'gift-policy': giftPolicyLivePage,
-    'gift-report': withRecordCoverage(giftRecordSource, giftStatisticsLivePage),
+    'gift-report': withUnrecordedPeriodNote(giftRecordSource, giftStatisticsLivePage),
     'complaint-procedure': complaintProcedurePage,
     'complaint-channel': complaintChannelsPage,
-    'complaint-statistics': withRecordCoverage(complaintRecordSource, complaintStatisticsPage),
+    'complaint-statistics': withUnrecordedPeriodNote(complaintRecordSource, complaintStatisticsPage),
   },
   approvalKinds: {
     [disciplineDocumentType]: async () => (await import('./step/proposal.ts')).docketStepApproval,
     [giftPolicyDocumentType]: async () => (await import('./gift/policy.paper.ts')).giftPolicyApproval,
   },
   paperActs: {
-    'gift-reported': async () => (await import('./gift/gift.actions.ts')).giftReportPaperAct,
-    'gift-ruled': async () => (await import('./gift/gift.actions.ts')).giftRulingPaperAct,
-    'gift-policy-declared': async () => (await import('./gift/gift.actions.ts')).giftPolicyPaperAct,
+    'gift-reported': async () => (await import('./gift/gift.actions.ts')).giftReportOnPaperHandler,
+    'gift-ruled': async () => (await import('./gift/gift.actions.ts')).giftRulingOnPaperHandler,
+    'gift-policy-declared': async () => (await import('./gift/gift.actions.ts')).giftPolicyOnPaperHandler,
     'docket-received': async () => ({label: 'docket.state.received', subject: docketSubject}),
     'docket-step': async () => ({label: 'docket.stepRecord', subject: docketStepSubject}),
   },

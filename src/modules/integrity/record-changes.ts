@@ -5,7 +5,7 @@ import {type Ability, type Action, can, type Subject, type Translate} from '#cor
 import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {fact} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
 export type IntegrityRecordChange<R, S extends Subject> = {action: Action<S>; isOpen(row: R): boolean}
 
@@ -41,17 +41,17 @@ export function requireChangeAvailable<R>({isOpen}: {isOpen(row: R): boolean}, r
 }
 
 /** Validates that the date of an action is neither in the future nor before `earliest`. */
-export function validateRecordedActDate(
+export function validatePastActionDate(
   field: string,
   day: Day | null | undefined,
   today: Day,
   earliest?: Day | null,
 ): Problem[] {
   if (!day) return []
-  if (day > today) return [problemAt(field, 'gift.problem.notYet')]
-  return earliest && day < earliest ? [problemAt(field, 'gift.problem.tooEarly', {day: earliest})] : []
+  if (day > today) return [buildFieldError(field, 'gift.problem.notYet')]
+  return earliest && day < earliest ? [buildFieldError(field, 'gift.problem.tooEarly', {day: earliest})] : []
 }
 
 /** Builds the labelled rows of the `facts` partial, omitting empty values. */
-export const buildFieldFactRows = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
+export const buildLabelledFieldRows = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
   Object.entries(values).flatMap(([name, value]) => (value ? [fact(t(`${keyPrefix}.field.${name}`), value)] : []))

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import {findFirstYearWithDeletions} from '#services/disposal'
-import {listEarliestDates, type RecordSource, readSetting} from '#services/settings'
+import {listEarliestDates, type RecordKeepingStartSource, readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearStart} from '#thai'
 import {giftSubject} from './gift/gift.ts'
 import {selectPubliclyCountedDockets} from './statistics/statistics.store.ts'
@@ -10,7 +10,7 @@ import {selectPubliclyCountedDockets} from './statistics/statistics.store.ts'
  * view the statistics is barred from it. That person could otherwise infer the hidden docket from an unexpectedly early
  * start date.
  */
-export const complaintRecordSource: RecordSource = {
+export const complaintRecordSource: RecordKeepingStartSource = {
   setting: 'records.complaints',
   async firstDays(db, today) {
     return listEarliestDates(
@@ -30,7 +30,7 @@ export async function listRecordStartDates(db: Reader, today: Day): Promise<Day[
   return [bangkokDay(first.at), ...(stated ? [stated] : [])]
 }
 
-export const giftRecordSource: RecordSource = {
+export const giftRecordSource: RecordKeepingStartSource = {
   setting: 'records.gifts',
   async firstDays(db) {
     const deleted = await findFirstYearWithDeletions(db, giftSubject)

@@ -1,8 +1,8 @@
 import type {DefineAbilities} from '#core'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import {excludeFormerUnitRecords, getServingOfficialId} from './actor-links.store.ts'
-import {agreementMatter} from './agreement/agreement.ts'
-import {roundMatter} from './round/round.ts'
+import {agreementDocumentType} from './agreement/agreement.ts'
+import {appraisalRoundApprovalKindName} from './round/round.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -44,11 +44,11 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, tied, uni
   if (has(...hrRoles)) {
     const inOwnUnits = {unitId: {$in: units(...hrRoles)}}
     allow(['read', 'draft', 'propose', 'report', 'reopen', 'verify'], 'Agreement', inOwnUnits)
-    allow(proposerActions, 'Decision', {...inOwnUnits, matter: roundMatter})
+    allow(approvalSubmitterPermissions, 'Decision', {...inOwnUnits, matter: appraisalRoundApprovalKindName})
     // An office's agreement may be put before a committee, but an individual's agreement may not.
     allow('offer', 'Agreement', {...inOwnUnits, ...officeLevelCondition})
     // HR records what agency heads signed on paper. The governor's front office records the governor's signatures.
-    const ofHeads = {office: {$in: ['unit-head', 'head-of-office']}, matter: agreementMatter}
+    const ofHeads = {office: {$in: ['unit-head', 'head-of-office']}, matter: agreementDocumentType}
     allow(['follow', 'record'], 'DecisionStep', {...ofHeads, ...inOwnUnits})
   }
   const heads = ['unit-head', 'head-of-office'] as const

@@ -1,6 +1,6 @@
-import {defineCalendarDuty, singleActSubject} from '#modules/compliance'
+import {defineCalendarDuty, defineOneStepDutySubject} from '#modules/compliance'
 import {agreementsPath} from './agreement/agreement.ts'
-import {findAppraisalRoundResolvingForm, findFirstAgreementResolvingForm} from './resolving-forms.store.ts'
+import {findFormToFixAppraisalRoundBreach, findFormToFixYearlyAgreementBreach} from './resolving-forms.store.ts'
 import {appraisalsPath, roundPath} from './round/round.ts'
 
 const ofProvince = {owedBy: 'province', keeper: 'hr-head'} as const
@@ -10,7 +10,7 @@ export const performanceCalendarDuties = [
     ...ofProvince,
     rule: 'civil-service/appraisal-round-held',
     months: 6,
-    subject: singleActSubject('appraisal-half-year', {
+    subject: defineOneStepDutySubject('appraisal-half-year', {
       th: 'การแจ้งผลการประเมินผลการปฏิบัติราชการ',
       en: 'telling of appraisal results',
     }),
@@ -28,14 +28,17 @@ export const performanceCalendarDuties = [
     facts: ({startsOn, endsOn, beginsOn, row}) =>
       row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
     href: ({fiscalYear}) => `${appraisalsPath}?year=${fiscalYear}`,
-    form: ({endsOn}, _fact, context) => findAppraisalRoundResolvingForm(endsOn, context),
+    form: ({endsOn}, _fact, context) => findFormToFixAppraisalRoundBreach(endsOn, context),
     recordHref: roundPath,
     task: 'calendarDuty.task.appraisal',
   }),
   defineCalendarDuty({
     ...ofProvince,
     rule: 'public-sector-development/agreement-made-yearly',
-    subject: singleActSubject('agreement-year', {th: 'การลงนามคำรับรองฉบับแรกของปี', en: 'first signing of an agreement'}),
+    subject: defineOneStepDutySubject('agreement-year', {
+      th: 'การลงนามคำรับรองฉบับแรกของปี',
+      en: 'first signing of an agreement',
+    }),
     record: 'Agreement',
     action: 'verify',
     columns: {level: 'province'},
@@ -51,7 +54,7 @@ export const performanceCalendarDuties = [
         .execute(),
     facts: ({startsOn, row}) => ({countsFrom: startsOn, doneOn: row?.signedOn ?? null}),
     href: ({fiscalYear}) => `${agreementsPath}?year=${fiscalYear}`,
-    form: ({fiscalYear}, _fact, context) => findFirstAgreementResolvingForm(fiscalYear, context),
+    form: ({fiscalYear}, _fact, context) => findFormToFixYearlyAgreementBreach(fiscalYear, context),
     task: 'calendarDuty.task.agreement',
   }),
 ]

@@ -3,8 +3,8 @@
 import type {Message} from '#lib'
 import {arabicDigits, cleanText, formatWithCommas} from '#thai'
 
-export const weightPlaces = 2
-export const valuePlaces = 4
+export const weightDecimalPlaces = 2
+export const indicatorValueDecimalPlaces = 4
 
 /** A weight of 100 %. */
 export const fullWeight = 10_000
@@ -20,7 +20,8 @@ export const indicatorValueScale = 10_000
 const maxDigits = 11
 
 /** Whether a calculated value is no larger than one that could be typed. */
-export const isStorableIndicatorValue = (value: number): boolean => Math.abs(value) < 10 ** (maxDigits + valuePlaces)
+export const isStorableIndicatorValue = (value: number): boolean =>
+  Math.abs(value) < 10 ** (maxDigits + indicatorValueDecimalPlaces)
 
 export type ParsedDecimal = {ok: true; units: number | null} | {ok: false; problem: Message}
 
@@ -51,8 +52,8 @@ export function formatDecimal(units: number, places: number, {least = 0}: {least
   return `${units < 0 ? '-' : ''}${formatWithCommas(Math.floor(size / one))}${decimals ? `.${decimals}` : ''}`
 }
 
-export const formatWeight = (weight: number): string => formatDecimal(weight, weightPlaces)
-export const formatValue = (value: number): string => formatDecimal(value, valuePlaces)
+export const formatWeight = (weight: number): string => formatDecimal(weight, weightDecimalPlaces)
+export const formatIndicatorNumber = (value: number): string => formatDecimal(value, indicatorValueDecimalPlaces)
 
 /** A score in hundredths of a point, as it is shown. Calculations use the stored score. */
 export const scoreInHundredths = (score: number): number => Math.round(score / 1000)

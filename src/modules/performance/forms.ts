@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {field} from '#web'
-import {choices, optionalYesNo} from '#web/fields'
+import {multipleChoiceSchema, optionalYesNo} from '#web/fields'
 
 /** Builds a required yes-or-no radio field. `yes` and `no` are the message keys of the two choices. */
 export function requiredYesNoField(yes: string, no: string) {
@@ -15,12 +15,12 @@ export function requiredYesNoField(yes: string, no: string) {
 
 /** A schema for a multiple choice that requires at least one of the values. */
 export const nonEmptyChoices = (values: readonly string[]) =>
-  choices(values).pipe(z.array(z.string()).min(1, 'form.choiceRequired'))
+  multipleChoiceSchema(values).pipe(z.array(z.string()).min(1, 'form.choiceRequired'))
 
 /** The keys of repeated rows that are numbered from 0. */
-export const rowKeys = (count: number): string[] => Array.from({length: count}, (_, at) => String(at))
+export const buildNumberedRowKeys = (count: number): string[] => Array.from({length: count}, (_, at) => String(at))
 
-export const optionsByName = (rows: readonly {id: string; name: string}[]) =>
+export const toNamedSelectOptions = (rows: readonly {id: string; name: string}[]) =>
   rows.map(({id, name}) => ({value: id, label: name}))
 
 /**

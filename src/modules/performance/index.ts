@@ -2,15 +2,20 @@
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {exportJob} from '#services/exports'
-import {anyAudience, anyOfficial, defineTaskSource, whoCan} from '#services/tasks'
+import {createExportJob} from '#services/exports'
+import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {loadPerformanceActorLinks} from './actor-links.store.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
-import {agreementChangePaperAct, agreementMatter, agreementSubject, agreementsPath} from './agreement/agreement.ts'
-import {agreementAgendaOfferKind} from './agreement/agreement-offer.ts'
+import {
+  agreementChangeOnPaperKey,
+  agreementDocumentType,
+  agreementSubject,
+  agreementsPath,
+} from './agreement/agreement.ts'
+import {agreementAgendaProposalKind} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {listAppraisalCalendarEntries} from './appraisal/appraisal.calendar.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
@@ -25,15 +30,15 @@ import {appraisalScoresSheet} from './calibration/scores/index.ts'
 import {scoreDistributionSheet} from './calibration/spread/index.ts'
 import {pendingAppraisalsSheet} from './calibration/waiting/index.ts'
 import {closingTasks} from './closing/closing.tasks.ts'
-import {agreementClosings, closingAct, closingMatter} from './closing/closing.ts'
+import {agreementClosingApprovalKindName, agreementClosingOnPaperKind, agreementClosings} from './closing/closing.ts'
 import {agreementBriefingItems} from './dashboard/briefing.ts'
 import {agreementOverviewCards} from './dashboard/dashboard.page.ts'
-import {agreementIntake} from './import/agreement-import.actions.ts'
+import {createAgreementImportHandler} from './import/agreement-import.actions.ts'
 import {indicatorsPath} from './indicator/result.ts'
 import {createAgreementArchiveListener} from './paper/agreement-archive.ts'
-import {completeFullyReleasedRounds, scoresIntake} from './paper-scores/paper-scores.actions.ts'
+import {completeFullyReleasedRounds, createAppraisalScoreImportHandler} from './paper-scores/paper-scores.actions.ts'
 import {recordWarnings} from './round/announcement-warnings.ts'
-import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
+import {appraisalRoundApprovalKindName, appraisalsPath, roundSubject} from './round/round.ts'
 
 export {getServingOfficialId} from './actor-links.store.ts'
 export {
@@ -55,9 +60,9 @@ export {areFinalReportsSent} from './report/report.store.ts'
 export {
   findReplaceableScore,
   listAppraisedOfficialIds,
+  listScreeningCommittees,
   loadAppraisalRoundsEndingOn,
   loadScoresForSalaryIncrease,
-  screeningCommittees,
 } from './round/results.store.ts'
 export {loadOfficeRatingBands} from './round/round.actions.ts'
 export {publishedGrades} from './round/scheme.ts'
@@ -88,35 +93,40 @@ export const performance: Module = {
   recordWarnings,
   filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).filedAppraisalResultHandlers,
   approvalKinds: {
-    [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
-    [closingMatter]: async () => (await import('./closing/closing.paper.ts')).closingApproval,
-    [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,
+    [agreementDocumentType]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
+    [agreementClosingApprovalKindName]: async () => (await import('./closing/closing.paper.ts')).closingApproval,
+    [appraisalRoundApprovalKindName]: async () => (await import('./round/round.paper.ts')).roundApproval,
   },
   paperActs: {
     'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementOnPaperHandler,
-    [agreementChangePaperAct]: async () =>
+    [agreementChangeOnPaperKey]: async () =>
       (await import('./agreement/change-from-paper.actions.ts')).agreementChangeOnPaperHandler,
-    [closingAct]: async () => (await import('./closing/closing.actions.ts')).agreementClosingPaperAct,
+    [agreementClosingOnPaperKind]: async () =>
+      (await import('./closing/closing.actions.ts')).agreementClosingOnPaperHandler,
     'agreement-made': async () => ({label: 'agreement.fromPaper.madeAct', subject: 'Agreement'}),
     'appraisal-reviewed': async () => ({label: 'appraisal.reviewedAct', subject: 'Appraisal'}),
-    'agreement-reported': async () => (await import('./report/report.actions.ts')).agreementReportPaperAct,
-    'appraisal-announced': async () => (await import('./round/round.actions.ts')).roundAnnouncementPaperAct,
-    'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).appraisalScoresPaperAct,
+    'agreement-reported': async () => (await import('./report/report.actions.ts')).agreementReportOnPaperHandler,
+    'appraisal-announced': async () => (await import('./round/round.actions.ts')).roundAnnouncementOnPaperHandler,
+    'appraisal-scores': async () =>
+      (await import('./paper-scores/paper-scores.actions.ts')).appraisalScoresOnPaperHandler,
   },
   records: {...agreementRecords, ...agreementClosings.record, ...appraisalRecords},
   imports: {
-    agreement: agreementIntake,
-    'appraisal-scores': scoresIntake,
+    agreement: createAgreementImportHandler,
+    'appraisal-scores': createAppraisalScoreImportHandler,
   },
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject, ...performanceCalendarDuties],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
-  offers: {Agreement: agreementAgendaOfferKind},
+  offers: {Agreement: agreementAgendaProposalKind},
   calendar: {
     deadline: defaultDeadlineLabel,
     entries: listAppraisalCalendarEntries,
   },
   tasks: [
-    defineTaskSource(anyAudience(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
+    defineTaskSource(
+      combineTaskAudiences(audienceWithPermission('read', 'Agreement'), allOfficialsAudience),
+      agreementTasks,
+    ),
     // Year-end score approval covers only agencies. Officials without a role report only on their personal agreements,
     // so they get none of these tasks.
     defineTaskSource(
@@ -124,11 +134,11 @@ export const performance: Module = {
       closingTasks,
     ),
     defineTaskSource(
-      anyAudience(
-        whoCan('assess', 'AppraisalShare'),
-        whoCan('self-assess', 'AppraisalShare'),
-        whoCan('review', 'Appraisal'),
-        whoCan('edit', 'AppraisalRound'),
+      combineTaskAudiences(
+        audienceWithPermission('assess', 'AppraisalShare'),
+        audienceWithPermission('self-assess', 'AppraisalShare'),
+        audienceWithPermission('review', 'Appraisal'),
+        audienceWithPermission('edit', 'AppraisalRound'),
       ),
       appraisalTasks,
     ),
@@ -138,9 +148,9 @@ export const performance: Module = {
   jobs: {
     [createAppraisalsJob]: createRoundAppraisals,
     [syncAppraisalsJob]: syncAppraisalsNightly,
-    [exportPendingAppraisalsJob]: exportJob(pendingAppraisalsSheet),
-    [exportScoresJob]: exportJob(appraisalScoresSheet),
-    [exportScoreDistributionJob]: exportJob(scoreDistributionSheet),
+    [exportPendingAppraisalsJob]: createExportJob(pendingAppraisalsSheet),
+    [exportScoresJob]: createExportJob(appraisalScoresSheet),
+    [exportScoreDistributionJob]: createExportJob(scoreDistributionSheet),
   },
   issuedDocuments: async () => [
     (await import('./paper/agreement.paper.ts')).agreementDocumentTemplate,

@@ -2,8 +2,8 @@
 // round.
 
 import {can, type Reader, rowById} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
-import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
 import {paperEntryPath} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agreementPath, agreementSubject, agreementsPath, hasExternalReceiver} from './agreement/agreement.ts'
@@ -56,22 +56,22 @@ function nextStepPath(agreement: AgreementProgress, fact: string): string | null
 }
 
 async function nextStep(
-  context: ResolvingFormContext,
+  context: FormToFixBreachContext,
   agreement: AgreementProgress,
   fact: string,
-): Promise<ResolvingForm> {
+): Promise<FormToFixBreach> {
   const {id, state} = agreement
   if (state === 'proposed') return findSignatureForm(agreementSubject, id, context)
   const href = nextStepPath(agreement, fact)
   if (href) return {href, isAllowed: can(context.caller.ability, 'propose', agreementSubject, agreement)}
-  return state === 'signed' ? findSignatureCorrection(agreementSubject, id, context) : null
+  return state === 'signed' ? findFormToCorrectSignature(agreementSubject, id, context) : null
 }
 
-export async function findAgreementResolvingForm(
+export async function findFormToFixAgreementBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const agreement = await agreementsWithProgress(context.deps.db).where('agreement.id', '=', id).executeTakeFirst()
   return agreement ? nextStep(context, agreement, fact) : null
 }
@@ -80,10 +80,10 @@ export async function findAgreementResolvingForm(
  * Finds the form for fixing a breach of the rule on signing a fiscal year's agreement. It uses the year's first signed
  * agreement, or else the agreement closest to being signed.
  */
-export async function findFirstAgreementResolvingForm(
+export async function findFormToFixYearlyAgreementBreach(
   fiscalYear: number,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const all = await agreementsWithProgress(context.deps.db)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .where('unit.provinceId', '=', context.unitId ?? '')
@@ -102,10 +102,10 @@ export async function findFirstAgreementResolvingForm(
  * Finds the form for the next step towards releasing a half-year's appraisal results. A round that was not opened
  * before its end is assumed to have been held on paper.
  */
-export async function findAppraisalRoundResolvingForm(
+export async function findFormToFixAppraisalRoundBreach(
   endsOn: Day,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, unitId} = context
   const round = await deps.db
     .selectFrom('appraisalRound')
@@ -130,11 +130,11 @@ export async function findAppraisalRoundResolvingForm(
  * Finds the form that reopens an appraisal for scoring, to fix a rule breach in its score or rating. Returns null for
  * other breaches, because the period and weights are set by the round's announcement.
  */
-export async function findAppraisalResolvingForm(
+export async function findFormToFixAppraisalBreach(
   id: string,
   fact: string,
-  {deps, caller}: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  {deps, caller}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const appraisal = await rowById(deps.db, 'appraisal', id)
   if (!appraisal || !['score', 'grade', 'gradeFromBands'].includes(fact)) return null
   const isAllowed = can(caller.ability, 'edit', appraisalSubject, appraisal)

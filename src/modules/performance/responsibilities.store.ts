@@ -2,7 +2,7 @@ import type {Reader} from '#core'
 import {findDepartedOfficialIds} from '#modules/personnel'
 import type {Day} from '#thai'
 import {getEditionAfterChange} from './agreement/change.ts'
-import {appraisalsWithNames} from './appraisal/appraisal.store.ts'
+import {selectAppraisalsWithNames} from './appraisal/appraisal.store.ts'
 import {listRoundUnitIds, loadHierarchyWithSuccessors} from './appraisal/hierarchy.store.ts'
 import {listSuperiorsOnDate} from './appraisal/superiors.ts'
 import {listOpenAppraisalRounds} from './round/round.store.ts'
@@ -12,7 +12,7 @@ import {listOpenAppraisalRounds} from './round/round.store.ts'
  * received them automatically. Those segments are included, so that they can still be handed over to a successor.
  */
 export async function listUnscoredSharesOfAssessor(db: Reader, officialId: string, today: Day) {
-  const open = appraisalsWithNames(db)
+  const open = selectAppraisalsWithNames(db)
     .innerJoin('appraisalShare as share', 'share.appraisalId', 'appraisal.id')
     .select(['share.id as shareId', 'share.unitId as shareUnitId', 'share.startsOn as shareStartsOn'])
     .where('share.state', '<>', 'scored')
@@ -40,7 +40,7 @@ export async function listUnscoredSharesOfAssessor(db: Reader, officialId: strin
 }
 
 export const listOpenAppraisalsOfReviewer = (db: Reader, officialId: string) =>
-  appraisalsWithNames(db)
+  selectAppraisalsWithNames(db)
     .where('appraisal.state', 'in', ['under-way', 'scored', 'forwarded'])
     .where((is) =>
       is('upperId', '=', officialId).or(is('reviewerId', '=', officialId).and('appraisal.state', '<>', 'forwarded')),
@@ -49,7 +49,7 @@ export const listOpenAppraisalsOfReviewer = (db: Reader, officialId: string) =>
     .orderBy('appraisal.id')
     .execute()
 
-export const unitsAssessedBy = (db: Reader, officialId: string, day: Day) =>
+export const listUnitsAssessedBy = (db: Reader, officialId: string, day: Day) =>
   db
     .selectFrom('unitAssessor')
     .innerJoin('unit', 'unit.id', 'unitAssessor.unitId')

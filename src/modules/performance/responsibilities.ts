@@ -16,8 +16,8 @@ import {
   listOpenAgreementsOfOfficial,
   listOpenAppraisalsOfReviewer,
   listOpenIndicatorsOfOwner,
+  listUnitsAssessedBy,
   listUnscoredSharesOfAssessor,
-  unitsAssessedBy,
 } from './responsibilities.store.ts'
 import {formatAppraisalPeriod} from './round/round.paper.ts'
 
@@ -35,7 +35,7 @@ const unitAssessor: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   of: async (db, {officialId}, day) =>
-    (await unitsAssessedBy(db, officialId, day)).map((row) => ({
+    (await listUnitsAssessedBy(db, officialId, day)).map((row) => ({
       id: row.id,
       label: row.name,
       href: unitAssessorsPath,

@@ -64,7 +64,7 @@ const fieldGroups = {
 } as const satisfies Record<string, string[]>
 
 /** The permission field for a personnel file's attached documents, which can reveal any data in the file. */
-export const documentsField = 'documents'
+export const fileDocumentsPermissionField = 'documents'
 
 /** The kind of job that writes a long export. */
 export const exportOfficialsJob = 'personnel.export-officials'
@@ -75,7 +75,7 @@ type FieldGroup = keyof typeof fieldGroups
 const listGroupFields = (...groups: FieldGroup[]): string[] => groups.flatMap((group) => fieldGroups[group])
 
 /** The roles that maintain the personnel register, each within its own units. */
-export const registrars = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
+export const personnelRegisterRoles = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
 
 /**
  * The record types whose audit trail events are stored under an official's ID, so that officials can see who accessed
@@ -107,7 +107,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     return
   }
   const sent = {area: 'personnel', accountId: actor.accountId}
-  allow('read', 'SentTable', {...sent, unitId: {$in: units(...registrars)}})
+  allow('read', 'SentTable', {...sent, unitId: {$in: units(...personnelRegisterRoles)}})
   if (has('administrator')) {
     allow('read', 'SentTable', {...sent, kind: 'units'})
     allow('import', 'Unit')
@@ -118,15 +118,15 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   const arranged = {id: {$in: units('hr-head')}}
   if (has('hr-head')) allow(['open', 'rename', 'move', 'merge', 'close'], 'Unit', arranged)
   const within = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
-  if (has(...registrars)) {
-    allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...registrars))
-    allow('read', 'FormerFile', within(...registrars))
-    allow(['read', 'edit'], 'TableAnswer', {area: 'personnel', ...within(...registrars)})
+  if (has(...personnelRegisterRoles)) {
+    allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...personnelRegisterRoles))
+    allow('read', 'FormerFile', within(...personnelRegisterRoles))
+    allow(['read', 'edit'], 'TableAnswer', {area: 'personnel', ...within(...personnelRegisterRoles)})
     allow('read', 'Export', {accountId: actor.accountId, kind: {$in: [exportOfficialsJob, exportRosterJob]}})
-    allow('setPhone', 'Unit', {id: {$in: units(...registrars)}})
-    allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
+    allow('setPhone', 'Unit', {id: {$in: units(...personnelRegisterRoles)}})
+    allow(['read', 'answer'], 'CorrectionRequest', within(...personnelRegisterRoles))
   }
-  allow('read', 'Reading', {subject: {$in: registerRecords}, ...within(...registrars)})
+  allow('read', 'Reading', {subject: {$in: registerRecords}, ...within(...personnelRegisterRoles)})
   if (has('hr-head', 'hr-officer')) {
     allow('read', 'Reading', {subject: {$in: ['Order', 'OrderAnnex', 'Import', 'PositionImport']}})
     allow('read', 'Reading', {type: {$in: registerExports}})
@@ -158,13 +158,17 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (has('unit-head')) allow('read', 'Official', listGroupFields('basic', 'contact', 'person'), within('unit-head'))
   if (has('chief-auditor', 'auditor'))
     allow('read', 'Official', listGroupFields('basic'), within('chief-auditor', 'auditor'))
-  allow('handOver', 'Official', within(...registrars, 'governor', 'deputy-governor', 'head-of-office', 'unit-head'))
+  allow(
+    'handOver',
+    'Official',
+    within(...personnelRegisterRoles, 'governor', 'deputy-governor', 'head-of-office', 'unit-head'),
+  )
   if (actor.officialId === null) {
     // An HR account may predate the register and never be linked to its owner's file, so the user's own file is
     // recognised by name.
     const [firstName = '', ...surname] = nameWithoutTitle(actor.name).split(' ')
     const ownName = {firstName, surname: surname.join(' ')}
-    if (has(...registrars)) forbid('correct', 'Official', ownName)
+    if (has(...personnelRegisterRoles)) forbid('correct', 'Official', ownName)
     if (has('hr-head')) forbid('edit', 'OfficialFamily', ownName)
     return
   }

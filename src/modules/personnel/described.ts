@@ -2,24 +2,24 @@
 import {z} from 'zod'
 import {
   type ApiListDescription,
-  arrangementQuery,
   badge,
+  buildOptionalPathSchema,
   day,
   href,
   id,
-  linkTo,
-  maybeText,
+  nullableText,
   opaqueObject,
   opaqueObjects,
   pickListFields,
+  sortAndCountQueryParams,
   text,
   year,
 } from '#services/api'
 import {officialsPath, personnelTypes} from './official/official.ts'
-import {anyStatus, inService, officialStatuses} from './official/official-status.ts'
+import {anyStatus, inServiceFilter, officialStatuses} from './official/official-status.ts'
 import {orderFilterChoices, orderListSortOrders} from './order/list/list.ts'
 import {ordersPath} from './order/order.ts'
-import {occupancies, positionsPath} from './position/position.ts'
+import {positionOccupancyStatuses, positionsPath} from './position/position.ts'
 import {positionFilterChoices, positionSortOrders} from './position/position-list.ts'
 
 const q = text.describe('Words to look for.')
@@ -31,8 +31,8 @@ const ranks = {
 }
 const holder = z.looseObject({
   name: text.describe('The name, or a note that the reader may not see it.'),
-  href: linkTo('the personnel file'),
-  elsewhere: maybeText.describe('Where the holder works, in words; null if in the unit of the position.'),
+  href: buildOptionalPathSchema('the personnel file'),
+  elsewhere: nullableText.describe('Where the holder works, in words; null if in the unit of the position.'),
 })
 
 export const lists: Record<string, ApiListDescription> = {
@@ -40,8 +40,8 @@ export const lists: Record<string, ApiListDescription> = {
     summary: 'Officials, by name',
     query: {
       ...{q, unit, ...ranks},
-      status: z.enum([...officialStatuses, inService, anyStatus]),
-      ...arrangementQuery,
+      status: z.enum([...officialStatuses, inServiceFilter, anyStatus]),
+      ...sortAndCountQueryParams,
       asOf: day.describe('The register as of this day, YYYY-MM-DD.'),
       knownOn: day.describe('As far as it was recorded on this past day, YYYY-MM-DD.'),
     },
@@ -49,9 +49,9 @@ export const lists: Record<string, ApiListDescription> = {
       id,
       href,
       name: text.describe('Title, first name and surname.'),
-      position: maybeText.describe('The title of the position; null if none is recorded.'),
-      level: maybeText.describe('The level, in Thai; null if none is recorded.'),
-      positionNumber: maybeText.describe('The number of the position; null if none is recorded.'),
+      position: nullableText.describe('The title of the position; null if none is recorded.'),
+      level: nullableText.describe('The level, in Thai; null if none is recorded.'),
+      positionNumber: nullableText.describe('The number of the position; null if none is recorded.'),
       unitId: id.nullable().describe('The unit, as the parameter `unit` takes it; null if none is known for the day.'),
       unit: text.describe('The name of that unit, or empty.'),
       personnelType: z
@@ -74,11 +74,11 @@ export const lists: Record<string, ApiListDescription> = {
         .describe('Always null, because the list is in the order of names unless it is sorted.'),
       showsUsualColumns: z.boolean().describe('False if the reader has chosen other columns.'),
       notes: z.array(text).describe('Remarks on how the further columns are calculated.'),
-      choose: linkTo('the form that chooses columns and further filters'),
+      choose: buildOptionalPathSchema('the form that chooses columns and further filters'),
       quickFilters: opaqueObjects.describe('Links to the usual questions.'),
       saved: opaqueObjects.describe('The lists that the reader has saved.'),
       moment: opaqueObject.describe('The day of `asOf` and `knownOn`, and their form.'),
-      chooseColumns: linkTo('the same people with columns of one’s choice'),
+      chooseColumns: buildOptionalPathSchema('the same people with columns of one’s choice'),
       export: opaqueObjects.nullable().describe('The list as files; null if the reader may export none of it.'),
       can: opaqueObject.describe('Whether the reader may `create` officials, and `count` them in statistics.'),
     },
@@ -90,9 +90,9 @@ export const lists: Record<string, ApiListDescription> = {
       unit,
       ministry: text,
       ...ranks,
-      state: z.enum(occupancies),
+      state: z.enum(positionOccupancyStatuses),
       order: z.enum(positionSortOrders),
-      ...arrangementQuery,
+      ...sortAndCountQueryParams,
     },
     item: {
       id,
@@ -103,17 +103,19 @@ export const lists: Record<string, ApiListDescription> = {
       rank: text.describe('Its type and range of levels, in Thai; empty if it has none.'),
       unit: text.describe('The name of its unit.'),
       department: text.describe('The department to whose establishment it belongs.'),
-      occupancy: z.enum(occupancies).describe('As of today. `frozen`: vacant, and not to be filled for now.'),
+      occupancy: z
+        .enum(positionOccupancyStatuses)
+        .describe('As of today. `frozen`: vacant, and not to be filled for now.'),
       badge,
       holders: z.array(holder).describe('Who holds it today.'),
       vacantSince: day.nullable().describe('When it became vacant; null if it is occupied or no holder is known.'),
-      vacant: maybeText.describe('`vacantSince` in words.'),
+      vacant: nullableText.describe('`vacantSince` in words.'),
     },
     page: {
       ...pickListFields('total', 'pager', 'sentence', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
       ...pickListFields('arrangement', 'counts'),
       quickFilters: opaqueObjects.describe('Links to the usual questions.'),
-      upload: linkTo('the import of positions'),
+      upload: buildOptionalPathSchema('the import of positions'),
     },
   },
   [ordersPath]: {
@@ -128,12 +130,12 @@ export const lists: Record<string, ApiListDescription> = {
         origin: z.enum(orderFilterChoices.origin),
       },
       order: z.enum(orderListSortOrders),
-      ...arrangementQuery,
+      ...sortAndCountQueryParams,
     },
     item: {
       id,
       href,
-      number: maybeText.describe('Such as 12/2570; null until it has one.'),
+      number: nullableText.describe('Such as 12/2570; null until it has one.'),
       subject: text.describe('What it is about.'),
       kind: text.describe('Its kind in words, not as the parameter `kind` takes it.'),
       issuer: text.describe('The province or other body that gives it.'),
@@ -144,7 +146,7 @@ export const lists: Record<string, ApiListDescription> = {
     page: {
       ...pickListFields('total', 'pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
       ...pickListFields('arrangement', 'counts'),
-      record: linkTo('the form for an order that is already issued'),
+      record: buildOptionalPathSchema('the form for an order that is already issued'),
     },
   },
 }

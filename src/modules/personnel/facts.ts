@@ -3,18 +3,18 @@ import {type FactChangeDate, type RuleRecord, type RuleSubject, readFilteredBatc
 import {pluckIds} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
 import {applyPostingsOnDate, loadDatedRowsInForce} from './official/moment/moment.store.ts'
-import {readableNationalId} from './official/official-row.ts'
+import {tryDecryptNationalId} from './official/official-row.ts'
 import {leftService} from './official/official-status.ts'
-import {findOfficialResolutionForm} from './official/rule-subject/rule-subject.forms.ts'
-import {pastCircumstances} from './official/rule-subject/rule-subject.past.store.ts'
+import {findFormToFixOfficialBreach} from './official/rule-subject/rule-subject.forms.ts'
+import {loadProbationAndAbsenceHistory} from './official/rule-subject/rule-subject.past.store.ts'
 import {
-  type CircumstancesOnDate,
   officialSubjectDefinition,
-  reconstructCircumstances,
+  type ProbationAndAbsenceOnDate,
+  reconstructProbationAndAbsence,
 } from './official/rule-subject/rule-subject.ts'
 import {listOfficialsInProbationOrders, readProbations} from './probation/history.store.ts'
-import {probationOccurrences} from './probation/occurrences.ts'
-import {loadPersonnelRuleParameters, probationRule} from './probation/probation.ts'
+import {listProbationStepsToCheck} from './probation/occurrences.ts'
+import {loadPersonnelRuleParameters, probationRuleId} from './probation/probation.ts'
 
 const columns = [
   'id',
@@ -65,7 +65,7 @@ const selectAllOfficials = (db: Reader) =>
 type RowOfToday = Awaited<ReturnType<ReturnType<typeof selectAllOfficials>['execute']>>[number]
 
 /** An official's data for compliance checks. For a past date, some probation and absence values may be unknown. */
-type Row = Omit<RowOfToday, keyof CircumstancesOnDate> & CircumstancesOnDate
+type Row = Omit<RowOfToday, keyof ProbationAndAbsenceOnDate> & ProbationAndAbsenceOnDate
 
 /**
  * Builds the query for the officials to check today. Those who have left the service are included only if they may have
@@ -92,10 +92,10 @@ async function loadRows(db: Reader, which: RecordBatch, from: typeof selectAllOf
  */
 async function loadRowsAsOf(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
   const officialsOnDate = await applyPostingsOnDate(db, rows, day)
-  const past = await pastCircumstances(db, pluckIds(officialsOnDate))
+  const past = await loadProbationAndAbsenceHistory(db, pluckIds(officialsOnDate))
   return officialsOnDate.map((row) => {
     const known = past.get(row.id)
-    return known ? {...row, ...reconstructCircumstances(known, row, day)} : row
+    return known ? {...row, ...reconstructProbationAndAbsence(known, row, day)} : row
   })
 }
 
@@ -109,7 +109,7 @@ async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null
   const rows: Row[] = on === null ? stored : await loadRowsAsOf(db, stored, on)
   const probationers = stored.filter((row) => row.onProbationSince !== null || Number(row.hasHistory) === 1)
   const probations = await readProbations(db, probationers)
-  const law = probationers.length > 0 ? await loadPersonnelRuleParameters(deps, probationRule) : null
+  const law = probationers.length > 0 ? await loadPersonnelRuleParameters(deps, probationRuleId) : null
   const leavers = rows.filter((row) => row.status === leftService && (probations.has(row.id) || row.absentSince))
   const exits = await loadDatedRowsInForce(db, 'officialStatus', pluckIds(leavers), day)
   const absenceLaw = leavers.length > 0 ? await loadPersonnelRuleParameters(deps, absenceRule) : null
@@ -118,14 +118,16 @@ async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null
     if (row.status === leftService && leftOn === null) return []
     const record = buildRuleRecord(row, keys)
     const begun = probations.get(row.id)
-    const steps = law && begun ? probationOccurrences(begun, law, leftOn) : []
-    if (leftOn === null) return [steps.length > 0 ? {...record, occurrences: {[probationRule]: steps}} : record]
+    const steps = law && begun ? listProbationStepsToCheck(begun, law, leftOn) : []
+    if (leftOn === null) return [steps.length > 0 ? {...record, occurrences: {[probationRuleId]: steps}} : record]
     const wasAbsent = absenceLaw?.evaluate(record.facts, addDays(leftOn, -1)).outcome === 'breached'
     const wasLate = steps.some(({facts}) => law?.evaluate({...record.facts, ...facts}, day).outcome === 'breached')
     if (!wasAbsent && !wasLate) return []
     const facts = {...record.facts, onProbationSince: null, absentSince: wasAbsent ? row.absentSince : null}
     const absence = {key: '', name: '', facts: {}, hasLapsed: true}
-    return [{...record, facts, onlyOccurrences: true, occurrences: {[probationRule]: steps, [absenceRule]: [absence]}}]
+    return [
+      {...record, facts, onlyOccurrences: true, occurrences: {[probationRuleId]: steps, [absenceRule]: [absence]}},
+    ]
   })
 }
 
@@ -156,7 +158,7 @@ const buildRuleRecord = (row: Row, keys: Deps['keys']): RuleRecord => ({
 })
 
 function nationalIdFact(row: Row, keys: Deps['keys']): {nationalId?: string} {
-  const nationalId = readableNationalId(keys, row)
+  const nationalId = tryDecryptNationalId(keys, row)
   return nationalId === null ? {} : {nationalId}
 }
 
@@ -190,6 +192,6 @@ export const officialRuleSubject: RuleSubject = {
     ),
   turningDays: listFactChangeDates,
   touchedBy: {hears: ['Order'], ids: listOfficialsInProbationOrders},
-  mend: findOfficialResolutionForm,
+  mend: findFormToFixOfficialBreach,
   keeper: 'hr-head',
 }

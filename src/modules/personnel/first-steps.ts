@@ -1,5 +1,5 @@
 import {type Ability, canSome} from '#core'
-import type {FirstSteps, ReadTasks, Task} from '#services/tasks'
+import type {ReadTasks, SetupChecklist, Task} from '#services/tasks'
 import {isRegisterEmpty} from './first-steps.store.ts'
 import {importsPath} from './import/import.ts'
 import {positionsPath} from './position/position.ts'
@@ -16,7 +16,7 @@ export const initialImportTasks: ReadTasks = async ({db}, {ability}) => {
   return []
 }
 
-const steps: FirstSteps['steps'] = [
+const steps: SetupChecklist['steps'] = [
   {
     messages: 'hrStart.units',
     href: unitsPath,
@@ -26,5 +26,5 @@ const steps: FirstSteps['steps'] = [
   {messages: 'hrStart.positions', href: positionsPath, doneBy: (db) => db.selectFrom('position').select('id')},
 ]
 
-export const hrFirstSteps = async (ability: Ability): Promise<FirstSteps | null> =>
+export const hrFirstSteps = async (ability: Ability): Promise<SetupChecklist | null> =>
   canSome(ability, 'edit', 'Register') ? {title: 'hrStart.title', steps} : null

@@ -2,9 +2,9 @@
 
 import type {Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {exportJob} from '#services/exports'
+import {createExportJob} from '#services/exports'
 import {skipUnderLegalHold} from '#services/jobs'
-import {withRecordCoverage} from '#services/live-pages'
+import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
 import {formerFiles} from './duplicate/former-file.ts'
@@ -15,43 +15,43 @@ import {handOverNightly} from './handover/handover.jobs.ts'
 import {successionRecord} from './handover/handover.store.ts'
 import {scheduleHandoverJob} from './handover/handover.tasks.ts'
 import {handoverJob} from './handover/handover.ts'
-import {officialsIntake} from './import/import.actions.ts'
+import {createPersonnelImportHandler} from './import/import.actions.ts'
 import {jobs} from './import/import.jobs.ts'
 import {imports} from './import/import.store.ts'
 import {importAbilities, importJobs} from './import/import.ts'
 import {leaveAbilities} from './leave/leave.abilities.ts'
 import {leaveRecords} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
-import {leaveTotalsIntake} from './leave/totals.actions.ts'
-import {comparisonIntake} from './liaison/comparison.actions.ts'
+import {createLeaveTotalsImportHandler} from './leave/totals.actions.ts'
+import {createComparisonUploadHandler} from './liaison/comparison.actions.ts'
 import {commissionLetters, comparisons, liaisonAbilities} from './liaison/liaison.ts'
 import {hrPlan, hrReport, provinceStructurePage} from './live/live.ts'
 import {nav} from './nav.ts'
-import {departedOfficials, officeHolders} from './office-holders.store.ts'
+import {listOfficeHoldersFromRegister, listPermanentlyDepartedIds} from './office-holders.store.ts'
 import {applyDueChangesNightly, endRolesOnOfficialEvents, restoreRoles} from './official/forthcoming/index.ts'
 import {officialsSheet} from './official/list/list.export.ts'
 import {alertOverseerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
-import {annexIntake} from './order/annex/annex.actions.ts'
-import {offeredOrders} from './order/draft/draft.offer.ts'
+import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
+import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
 import {orderAbilities, orderRecords} from './order/order.record.ts'
-import {applyOrdersJob, orderMatter} from './order/order.ts'
+import {applyOrdersJob, orderApprovalKindName} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
 import {correctionRequestRecord} from './owner/correction-request.record.ts'
 import {positions} from './position/position.store.ts'
 import {positionAbilities} from './position/position.ts'
-import {applyPositionImport, positionsIntake} from './position/position-import.actions.ts'
+import {applyPositionImport, createPositionImportHandler} from './position/position-import.actions.ts'
 import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {personnelRecordKinds, unitRecord} from './records.ts'
-import {personnelRecords} from './records-begin.store.ts'
+import {personnelRecordsStartSource} from './records-begin.store.ts'
 import {rebuildPersonnelSearchKeys} from './renew-keys.ts'
 import {rosterSheet} from './roster/roster.export.ts'
 import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
-import {unitsIntake} from './unit/unit-seed.actions.ts'
+import {createUnitImportHandler} from './unit/unit-seed.actions.ts'
 
 export {findOfficialsByName, type OfficialNameMatch, splitNameAndPositionNumber} from '#services/accounts'
 export {
@@ -64,9 +64,9 @@ export {
   loadServiceTimelines,
 } from './departure/departure.store.ts'
 export {findDepartureDate, isAfterLastServiceDay, isOutOfServiceOn, listMoveDates} from './departure/departure.ts'
-export {firstMoveDateSql, isOutOfService} from './departure/filters.store.ts'
+export {firstMoveDateSql, outOfServiceCondition} from './departure/filters.store.ts'
 export {
-  type FiledResultHandlers,
+  type AppraisalEntrySyncHandlers,
   recordAppraisalResults,
   removeAppraisalResult,
 } from './entry/appraisal-result.actions.ts'
@@ -88,11 +88,11 @@ export {isIllness, leaveTotalsPath, officialLeaveTotalPath} from './leave/leave.
 export type {LeaveTable} from './leave/tables.ts'
 export {describeDifference} from './liaison/difference.page.ts'
 export {agencyColumn} from './list-columns.ts'
-export {officeHolders} from './office-holders.store.ts'
+export {listOfficeHoldersFromRegister} from './office-holders.store.ts'
 export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'
 export {adoptNewKeys} from './official/lost-keys/index.ts'
-export {formerNameParts, formerOfficialNames} from './official/moment/moment.names.ts'
+export {loadFormerNameParts, loadFormerOfficialNames} from './official/moment/moment.names.ts'
 export {
   listUnitStaffOnDate,
   loadOfficialPositionsOnDate,
@@ -101,14 +101,14 @@ export {
 export {formatPositionLevel, formatPositionName, officialPath, personnelTypes} from './official/official.ts'
 export {findOfficialByNationalId} from './official/official-batch.store.ts'
 export {listOfficialRelatives, type Relative} from './official/official-records.store.ts'
-export {readableNationalId} from './official/official-row.ts'
+export {tryDecryptNationalId} from './official/official-row.ts'
 export {
-  atWork,
+  atWorkStatus,
   isDepartedStatus,
   leftService,
   resolveOfficialStatus,
-  servesElsewhere,
-  suspended,
+  servingElsewhereStatus,
+  suspendedStatus,
 } from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {matchesCurrentOfficialText} from './official/search/index.ts'
@@ -125,7 +125,7 @@ export type {DisciplinaryOrderInput, DisciplinePlan} from './order/discipline/in
 export {
   findPayingOffice,
   listAbsenteesWithoutCase,
-  planDiscipline,
+  planDisciplinaryOrderEffects,
   recordDisciplinaryOrder,
   revertDisciplinaryOrder,
 } from './order/discipline/index.ts'
@@ -137,17 +137,17 @@ export {
   draftSalaryIncreaseOrder,
   updateDraftOrderBudget,
 } from './order/increase/increase.actions.ts'
-export {arrearsText, formatMonthlyArrears} from './order/increase/increase.paper.ts'
+export {formatArrears, formatMonthlyArrears} from './order/increase/increase.paper.ts'
 export {
   type IncreaseFigures,
   type MonthAmount,
   parseIncreaseFigures,
   parseIncreaseTerms,
-  type SalaryRounds,
+  type SalaryRoundHooks,
   sumMonthlyAmounts,
 } from './order/increase/increase.ts'
-export {type ExpectedDeparture, listExpectedDepartures, salariesWithSource} from './order/line/line.store.ts'
-export {pickValuesSetByLine} from './order/line-values.ts'
+export {type ExpectedDeparture, listExpectedDepartures, selectSalariesWithSourceOrder} from './order/line/line.store.ts'
+export {pickValuesSetByOrderLine} from './order/line-values.ts'
 export {
   appointmentOrderActions,
   formatOrderNumber,
@@ -160,11 +160,11 @@ export {findNextOrderIssuingForm} from './order/rule-subject/rule-subject.forms.
 export {naccPositionRuleIds} from './order/rule-subject/rule-subject.ts'
 export type {OrderTable} from './order/tables.ts'
 export {mapUnitsToDepartments} from './position/department.ts'
-export {governorPower} from './position/governor-power.ts'
+export {getGovernorAuthority} from './position/governor-power.ts'
 export {
   findPermittedPosition,
   loadPositionHoldersOnDate,
-  type PostOnDay,
+  type PositionWithHolderOnDate,
   searchPermittedPositions,
 } from './position/position.store.ts'
 export {administrations} from './position/position.ts'
@@ -177,7 +177,7 @@ export {
   provinceOfUnit,
   type SuccessorUnit,
 } from './unit/unit.store.ts'
-export {isGroup, shippedUnits} from './unit/unit.ts'
+export {exampleUnitsCsvUrl, isGroup} from './unit/unit.ts'
 export {
   type DirectoryUnit,
   loadUnitDirectoryOnDate,
@@ -185,13 +185,13 @@ export {
   unitDirectory,
   unitFilter,
 } from './unit/unit-directory.ts'
-export {fiscalYearEndSql, formerUnitNames, unitNameOn} from './unit/unit-name.store.ts'
+export {fiscalYearEndSql, loadFormerUnitNames, unitNameOn} from './unit/unit-name.store.ts'
 export {importUnits, seedUnits} from './unit/unit-seed.actions.ts'
 export {parseUnitsCsv} from './unit/unit-table.ts'
-export {agencyTarget} from './workbook/agency-target.ts'
-export {officialFinder} from './workbook/official-finder.ts'
-export {nameInRow, personColumns} from './workbook/person-columns.ts'
-export {toImportUnits, unitVocabularies} from './workbook/unit-vocabulary.ts'
+export {loadExpectedImportAgency} from './workbook/agency-target.ts'
+export {createImportRowOfficialFinder} from './workbook/official-finder.ts'
+export {joinImportRowName, personColumns} from './workbook/person-columns.ts'
+export {buildUnitVocabularies, toImportUnits} from './workbook/unit-vocabulary.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 
@@ -236,8 +236,8 @@ export const personnel: Module = {
     [importJobs.apply]: jobs.apply,
     [importJobs.reverse]: jobs.reverse,
     [importJobs.forget]: skipUnderLegalHold(jobs.forget),
-    [exportOfficialsJob]: exportJob(officialsSheet),
-    [exportRosterJob]: exportJob(rosterSheet),
+    [exportOfficialsJob]: createExportJob(officialsSheet),
+    [exportRosterJob]: createExportJob(rosterSheet),
     'personnel.renew-keys': rebuildPersonnelSearchKeys,
     'personnel.take-effect': applyDueChangesNightly,
     [handoverJob]: handOverNightly,
@@ -245,12 +245,12 @@ export const personnel: Module = {
     [applyOrdersJob]: applyOrders,
   },
   imports: {
-    officials: officialsIntake,
-    positions: positionsIntake,
-    annex: annexIntake,
-    comparison: comparisonIntake,
-    units: unitsIntake,
-    'leave-totals': leaveTotalsIntake,
+    officials: createPersonnelImportHandler,
+    positions: createPositionImportHandler,
+    annex: createOrderAnnexImportHandler,
+    comparison: createComparisonUploadHandler,
+    units: createUnitImportHandler,
+    'leave-totals': createLeaveTotalsImportHandler,
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
   issuedDocuments: async () => [
@@ -259,25 +259,25 @@ export const personnel: Module = {
   ],
   editableDocuments: async () => [
     (await import('./retirement/notice.paper.ts')).editableRetirementNotice,
-    (await import('./handover/handover.wording.ts')).editableHandover,
+    (await import('./handover/handover.wording.ts')).editableHandoverMemo,
   ],
-  approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
+  approvalKinds: {[orderApprovalKindName]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
   paperActs: {
-    'order-signed': async () => (await import('./order/signer.actions.ts')).orderSignatureAct,
+    'order-signed': async () => (await import('./order/signer.actions.ts')).orderSignatureOnPaperHandler,
     'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'}),
   },
-  officeHolders,
-  departedOfficials,
+  officeHolders: listOfficeHoldersFromRegister,
+  departedOfficials: listPermanentlyDepartedIds,
   livePages: {
     structure: provinceStructurePage,
     'hr-plan': hrPlan,
-    'hr-report': withRecordCoverage(personnelRecords, hrReport),
+    'hr-report': withUnrecordedPeriodNote(personnelRecordsStartSource, hrReport),
   },
   search: {
     hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
-  offers: {Order: offeredOrders},
+  offers: {Order: orderAgendaProposalKind},
   calendar: {deadline: defaultDeadlineLabel},
   firstSteps: hrFirstSteps,
   tasks: taskSources,

@@ -3,17 +3,17 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {type Consequence, correctionReason, field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
-export const latestChangeFields = {
+export const latestChangeCorrectionFields = {
   manner: field.radios(['redate', 'withdraw'], 'personnel.mistake', {label: 'personnel.mistake.manner'}),
   since: field.date({label: 'personnel.mistake.since', optional: true, usualWithin: 330}),
   reason: correctionReason,
 }
-export type LatestChangeInput = Input<typeof latestChangeFields>
+export type LatestChangeInput = Input<typeof latestChangeCorrectionFields>
 
-export const checkLatestChange = ({manner, since}: Partial<LatestChangeInput>) =>
-  manner === 'redate' && since === null ? [problemAt('since', 'form.required')] : []
+export const validateLatestChangeCorrection = ({manner, since}: Partial<LatestChangeInput>) =>
+  manner === 'redate' && since === null ? [buildFieldError('since', 'form.required')] : []
 
 export const describeLatestChange = ({validFrom}: {validFrom: Day | null}, t: Translate): Consequence => ({
   label: t('personnel.mistake.latest'),

@@ -7,7 +7,7 @@ import {type Day, fullName} from '#thai'
 import {loadServiceTimelines} from './departure/departure.store.ts'
 import {listOfficialDepartures} from './departure/departure.ts'
 import {applyPostingsOnDate} from './official/moment/moment.store.ts'
-import {leftService, suspended} from './official/official-status.ts'
+import {leftService, suspendedStatus} from './official/official-status.ts'
 import {parseGrantedAuthority, toMandateKind} from './order/acting/acting.ts'
 import {extractOfficeTitle, scoreUnitHeadPosition, type TitledPosition} from './position/head-title.ts'
 import {isGroup} from './unit/unit.ts'
@@ -37,7 +37,7 @@ export function rankPositionForOffice(
   return directs ? scoreUnitHeadPosition(unit.name, post) : 0
 }
 
-export async function officeHolders(db: Reader, sought: OfficeHolderQuery): Promise<OfficeHolder[]> {
+export async function listOfficeHoldersFromRegister(db: Reader, sought: OfficeHolderQuery): Promise<OfficeHolder[]> {
   const {office, unitId, from, to} = sought
   const directory = await loadUnitDirectoryOnDate(db)
   const unit = directory.get(unitId)
@@ -91,7 +91,7 @@ async function findHoldersByPosition(db: Reader, office: Office, unit: Directory
 }
 
 /** Returns the officials who have retired or left for good by a day, even if their status has not been changed yet. */
-export async function departedOfficials(db: Reader, ids: string[], on: Day): Promise<string[]> {
+export async function listPermanentlyDepartedIds(db: Reader, ids: string[], on: Day): Promise<string[]> {
   const timelineOf = await loadServiceTimelines(db, ids, 'expected')
   return ids.filter((id) =>
     listOfficialDepartures(timelineOf(id)).some(({day, isFinal, until}) => isFinal && !until && day <= on),
@@ -101,9 +101,9 @@ export async function departedOfficials(db: Reader, ids: string[], on: Day): Pro
 async function servingOn(db: Reader, ids: string[], day: Day) {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).orderBy('sortKey').execute()
-  const departed = await departedOfficials(db, ids, day)
+  const departed = await listPermanentlyDepartedIds(db, ids, day)
   return (await applyPostingsOnDate(db, rows, day)).filter(
-    ({id, status}) => status !== leftService && status !== suspended && !departed.includes(id),
+    ({id, status}) => status !== leftService && status !== suspendedStatus && !departed.includes(id),
   )
 }
 

@@ -2,16 +2,16 @@
 // official's events, but only the fields visible on the official's page.
 
 import {can, canSome, type RecordKind} from '#core'
-import {documentsField} from './abilities.ts'
-import {formerOfficialNames, loadLatestNameChangeDates} from './official/moment/moment.names.ts'
+import {fileDocumentsPermissionField} from './abilities.ts'
+import {loadFormerOfficialNames, loadLatestNameChangeDates} from './official/moment/moment.names.ts'
 import {formatPositionName, officialFileViewSubject, officialPath} from './official/official.ts'
-import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
+import {loadOfficialNames, visibleOfficialIds} from './official/official-records.store.ts'
 import {officialsByIds} from './order/order.store.ts'
 import {loadUnitHeadTitle} from './position/position.store.ts'
 import {loadUnitRenameDates, selectVisibleUnitIds, unitNames} from './unit/unit.store.ts'
 import {unitsPath} from './unit/unit.ts'
-import {unitLetterheads} from './unit/unit-directory.ts'
-import {formerUnitNames} from './unit/unit-name.store.ts'
+import {loadUnitLetterheads} from './unit/unit-directory.ts'
+import {loadFormerUnitNames} from './unit/unit-name.store.ts'
 
 /** The audit trail's record type for units. Anyone who may read a unit may read its events. */
 export const unitRecord: RecordKind = {
@@ -20,9 +20,9 @@ export const unitRecord: RecordKind = {
   readable: (db, ability) => (canSome(ability, 'read', 'Unit') ? selectVisibleUnitIds(db, ability) : null),
   href: (id) => `${unitsPath}/${id}`,
   names: unitNames,
-  letterheads: unitLetterheads,
+  letterheads: loadUnitLetterheads,
   headTitle: loadUnitHeadTitle,
-  formerNames: formerUnitNames,
+  formerNames: loadFormerUnitNames,
   namedSince: loadUnitRenameDates,
 }
 
@@ -42,12 +42,12 @@ const official: RecordKind = {
     (ability, {subjectId, unitId}) =>
     (field) =>
       can(ability, 'read', 'Official', {id: subjectId, unitId}, fieldAliases[field] ?? field),
-  names: officialNames,
+  names: loadOfficialNames,
   async posting(db, id) {
     const row = (await officialsByIds(db, [id])).get(id)
     return row && {post: formatPositionName(row), unitId: row.unitId}
   },
-  formerNames: formerOfficialNames,
+  formerNames: loadFormerOfficialNames,
   namedSince: loadLatestNameChangeDates,
 }
 
@@ -58,9 +58,9 @@ const official: RecordKind = {
 const documents: RecordKind = {
   label: 'official.document.record',
   readable: (db, ability) =>
-    canSome(ability, 'read', 'Official') ? visibleOfficialIds(db, ability, documentsField) : null,
+    canSome(ability, 'read', 'Official') ? visibleOfficialIds(db, ability, fileDocumentsPermissionField) : null,
   href: officialPath,
-  names: officialNames,
+  names: loadOfficialNames,
   confidential: true,
 }
 
@@ -69,7 +69,7 @@ const file: RecordKind = {
   label: 'official.file.record',
   readable: documents.readable,
   href: officialPath,
-  names: officialNames,
+  names: loadOfficialNames,
 }
 
 export const personnelRecordKinds: Record<string, RecordKind> = {

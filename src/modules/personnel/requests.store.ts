@@ -40,15 +40,15 @@ const answerableBy = (ability: Ability, table: RequestTable) => ({
 })
 
 /** The correction requests that wait for somebody who may answer them, the oldest first, with the official's name. */
-export const waitingCorrections = (db: Reader, ability: Ability) =>
+export const listPendingCorrectionRequests = (db: Reader, ability: Ability) =>
   corrections(db, answerableBy(ability, 'correctionRequest'))
 
 /** The certificate requests that wait for somebody who may issue them, the oldest first, with the official's name. */
-export const waitingCertificates = (db: Reader, ability: Ability) =>
+export const listPendingCertificateRequests = (db: Reader, ability: Ability) =>
   certificates(db, answerableBy(ability, 'certificate'))
 
 /** Builds the audit event that marks all answers to an official's requests so far as read. */
-export const answersReadEvent = (officialId: string) => ({
+export const buildHrAnswersReadEvent = (officialId: string) => ({
   type: 'personnel.official.answers-read',
   subject: officialFileViewSubject,
   subjectId: officialId,
@@ -66,7 +66,7 @@ const unreadIn = (table: RequestTable) =>
           exists(
             selectFrom('event')
               .select('event.id')
-              .where((where) => where.and(answersReadEvent(officialId)))
+              .where((where) => where.and(buildHrAnswersReadEvent(officialId)))
               .whereRef('event.at', '>=', 'answeredAt'),
           ),
         ),

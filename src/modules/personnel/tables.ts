@@ -10,7 +10,7 @@ declare module '#core' {
     officialSalary: OfficialDatedRow & {salary: number | null}
     officialStatus: OfficialDatedRow & {status: string; isElsewhere?: number | null}
     officialEntry: EntryTable
-    officialCircumstancePast: CircumstancePastTable
+    officialCircumstancePast: ProbationAndAbsenceHistoryTable
     probationEvaluation: ProbationEvaluationTable
     officialTrigram: TrigramTable
   }
@@ -103,7 +103,7 @@ export type OfficialTable = {
  * Former values of probation, absence and its disciplinary case, with the day until which they applied. The present
  * ones are in the official's own row.
  */
-export type CircumstancePastTable = Pick<
+export type ProbationAndAbsenceHistoryTable = Pick<
   OfficialTable,
   | 'onProbationSince'
   | 'probationEvaluations'

@@ -1,4 +1,10 @@
-import {anyAudience, anyOfficial, defineTaskSource, type TaskSource, whoCan} from '#services/tasks'
+import {
+  allOfficialsAudience,
+  audienceWithPermission,
+  combineTaskAudiences,
+  defineTaskSource,
+  type TaskSource,
+} from '#services/tasks'
 import {initialImportTasks} from './first-steps.ts'
 import {handoverTasks} from './handover/handover.tasks.ts'
 import {commissionLetterTasks, externalEntryTasks} from './liaison/tasks.ts'
@@ -8,7 +14,7 @@ import {
   certificateRequestTasks,
   correctionRequestTasks,
   expiringContractTasks,
-  leaveBalanceLink,
+  leaveBalanceShortcutTasks,
   orderNumberingTasks,
   pendingLeaveTasks,
   rejectedLeaveTasks,
@@ -18,26 +24,35 @@ import {
 } from './tasks.ts'
 
 export const taskSources: TaskSource[] = [
-  defineTaskSource(whoCan('apply', 'Import'), initialImportTasks),
-  defineTaskSource(whoCan('read', 'Official'), retirementCountTasks),
-  defineTaskSource(whoCan('correct', 'Official'), unrecordedRetirementTasks),
-  defineTaskSource(whoCan('draft', 'Order'), orderNumberingTasks),
-  defineTaskSource(whoCan('draft', 'Order'), expiringContractTasks),
-  defineTaskSource(whoCan('draft', 'Order'), probationTasks),
-  defineTaskSource(whoCan('answer', 'CorrectionRequest'), correctionRequestTasks),
-  defineTaskSource(whoCan('issue', 'Certificate'), certificateRequestTasks),
+  defineTaskSource(audienceWithPermission('apply', 'Import'), initialImportTasks),
+  defineTaskSource(audienceWithPermission('read', 'Official'), retirementCountTasks),
+  defineTaskSource(audienceWithPermission('correct', 'Official'), unrecordedRetirementTasks),
+  defineTaskSource(audienceWithPermission('draft', 'Order'), orderNumberingTasks),
+  defineTaskSource(audienceWithPermission('draft', 'Order'), expiringContractTasks),
+  defineTaskSource(audienceWithPermission('draft', 'Order'), probationTasks),
+  defineTaskSource(audienceWithPermission('answer', 'CorrectionRequest'), correctionRequestTasks),
+  defineTaskSource(audienceWithPermission('issue', 'Certificate'), certificateRequestTasks),
   defineTaskSource(
-    anyAudience(whoCan('decide', 'OfficialLeave'), whoCan('record', 'OfficialLeave')),
+    combineTaskAudiences(
+      audienceWithPermission('decide', 'OfficialLeave'),
+      audienceWithPermission('record', 'OfficialLeave'),
+    ),
     pendingLeaveTasks,
   ),
-  defineTaskSource(anyAudience(whoCan('draft', 'Order'), whoCan('edit', 'Comparison')), externalEntryTasks),
-  defineTaskSource(anyOfficial, unreadHrAnswerTasks),
-  defineTaskSource(whoCan('edit', 'CommissionLetter'), commissionLetterTasks),
-  defineTaskSource(anyAudience(whoCan('create', 'Account'), whoCan('correct', 'Official')), lostRoleTasks),
-  defineTaskSource(anyOfficial, rejectedLeaveTasks),
-  defineTaskSource(whoCan('ask', 'OfficialLeave'), leaveBalanceLink),
   defineTaskSource(
-    anyAudience(anyOfficial, ({actor}) => actor.grants.length + actor.mandates.length > 0),
+    combineTaskAudiences(audienceWithPermission('draft', 'Order'), audienceWithPermission('edit', 'Comparison')),
+    externalEntryTasks,
+  ),
+  defineTaskSource(allOfficialsAudience, unreadHrAnswerTasks),
+  defineTaskSource(audienceWithPermission('edit', 'CommissionLetter'), commissionLetterTasks),
+  defineTaskSource(
+    combineTaskAudiences(audienceWithPermission('create', 'Account'), audienceWithPermission('correct', 'Official')),
+    lostRoleTasks,
+  ),
+  defineTaskSource(allOfficialsAudience, rejectedLeaveTasks),
+  defineTaskSource(audienceWithPermission('ask', 'OfficialLeave'), leaveBalanceShortcutTasks),
+  defineTaskSource(
+    combineTaskAudiences(allOfficialsAudience, ({actor}) => actor.grants.length + actor.mandates.length > 0),
     handoverTasks,
   ),
 ]

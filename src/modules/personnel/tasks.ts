@@ -1,7 +1,7 @@
 import {can, canSome} from '#core'
 import {pluckIds} from '#lib'
 import {literalMessage} from '#services/briefing'
-import {countTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
 import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countDueContracts} from './contract/contract.store.ts'
@@ -16,12 +16,12 @@ import {officialPath} from './official/official.ts'
 import {countOrdersToNumber, listOrdersToNumber} from './order/list/list.store.ts'
 import {orderPath, ordersPath} from './order/order.ts'
 import {correctionRequestsPath} from './owner/correction-request.ts'
-import {countUnreadHrAnswers, waitingCertificates, waitingCorrections} from './requests.store.ts'
+import {countUnreadHrAnswers, listPendingCertificateRequests, listPendingCorrectionRequests} from './requests.store.ts'
 import {retirementDateRange, retirementsPath} from './retirement/retirement-filter.ts'
 import {countAllRetirements, listOverdueRetirements} from './retirement/retirements.store.ts'
 
 const infoCountTask = (key: string, count: number, href: string) =>
-  countTask(key, count, href, {tone: 'info', about: {key: `${key}About`}})
+  buildSummaryTask(key, count, href, {tone: 'info', about: {key: `${key}About`}})
 
 export const retirementCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (resolveOfficialScope(ability, 'read').units?.length === 0) return []
@@ -39,7 +39,7 @@ export const unrecordedRetirementTasks: ReadTasks = async ({db, clock}, {ability
     return dueOn ? [{about: literalMessage(fullName(row)), form: officialPath(row.id), dueOn}] : []
   })
   const [dueOn = null] = items.map((item) => item.dueOn).sort()
-  return countTask('personnel.tile.exits', items.length, retirementsPath, {dueOn, items})
+  return buildSummaryTask('personnel.tile.exits', items.length, retirementsPath, {dueOn, items})
 }
 
 export const orderNumberingTasks: ReadTasks = async ({db}, {ability}) => {
@@ -51,7 +51,10 @@ export const orderNumberingTasks: ReadTasks = async ({db}, {ability}) => {
       form: can(ability, 'draft', 'Order', order) ? `${orderPath(order.id)}/issue` : orderPath(order.id),
     })),
   )
-  return countTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, {isFromPaper: true, ...named})
+  return buildSummaryTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, {
+    isFromPaper: true,
+    ...named,
+  })
 }
 
 export const expiringContractTasks: ReadTasks = async ({db, clock}, {ability}) => {
@@ -61,16 +64,16 @@ export const expiringContractTasks: ReadTasks = async ({db, clock}, {ability}) =
 }
 
 export const correctionRequestTasks: ReadTasks = async ({db}, {ability}) => {
-  const rows = await waitingCorrections(db, ability)
+  const rows = await listPendingCorrectionRequests(db, ability)
   const items = rows.map((row) => ({
     about: literalMessage(fullName(row)),
     form: `${correctionRequestsPath}#request-${row.id}`,
   }))
-  return countTask('entry.waiting', rows.length, correctionRequestsPath, {kind: 'request', items})
+  return buildSummaryTask('entry.waiting', rows.length, correctionRequestsPath, {kind: 'request', items})
 }
 
 export const certificateRequestTasks: ReadTasks = async ({db}, {ability}) => {
-  const rows = await waitingCertificates(db, ability)
+  const rows = await listPendingCertificateRequests(db, ability)
   const items = rows.map((row) => ({
     about: {
       key: row.withSalary === 1 ? 'certificate.task.withSalary' : 'certificate.task.withoutSalary',
@@ -78,7 +81,7 @@ export const certificateRequestTasks: ReadTasks = async ({db}, {ability}) => {
     },
     form: `${certificatesPath}/${row.id}/issue`,
   }))
-  return countTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
+  return buildSummaryTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
 }
 
 export const pendingLeaveTasks: ReadTasks = async ({db}, caller) => {
@@ -90,20 +93,20 @@ export const pendingLeaveTasks: ReadTasks = async ({db}, caller) => {
     form: `${leavePath(row.id)}/decision`,
     isFromPaper: hasLeavePermission(caller.ability, 'record', row),
   }))
-  return countTask('leave.tile', items.length, leavesPath, {kind: 'request', items})
+  return buildSummaryTask('leave.tile', items.length, leavesPath, {kind: 'request', items})
 }
 
 export const unreadHrAnswerTasks: ReadTasks = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
   const unread = await countUnreadHrAnswers(db, officialId, clock.now())
-  return countTask('entry.owner.news', unread, `${officialPath(officialId)}/owner`, {
+  return buildSummaryTask('entry.owner.news', unread, `${officialPath(officialId)}/owner`, {
     tone: 'info',
     kind: 'request',
     verb: {key: 'entry.owner.readNews'},
   })
 }
 
-export const leaveBalanceLink: ReadTasks = async (_, {actor: {officialId}}) =>
+export const leaveBalanceShortcutTasks: ReadTasks = async (_, {actor: {officialId}}) =>
   officialId === null
     ? []
     : [{label: {key: 'leave.task.balance'}, href: officialLeavePath(officialId), tone: 'neutral', kind: 'note'}]

@@ -3,14 +3,14 @@
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {withRecordCoverage} from '#services/live-pages'
-import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {withUnrecordedPeriodNote} from '#services/live-pages'
+import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {processingActivities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
-import {privacyReport, processingRecord} from './live.store.ts'
+import {privacyReport, processingActivitiesLivePage} from './live.store.ts'
 import {privacyPath} from './privacy.ts'
-import {privacyRecords} from './records-begin.store.ts'
+import {privacyRecordSource} from './records-begin.store.ts'
 import {dataRequests} from './request/request.store.ts'
 import {ownDataLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
@@ -36,7 +36,12 @@ export const privacy: Module = {
   records: {...processingActivities.record, ...dataRequests.record, ...breaches.record},
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: defaultDeadlineLabel},
-  tasks: [defineTaskSource(anyAudience(whoCan('know', 'DataRequest'), whoCan('edit', 'DataBreach')), privacyTasks)],
+  tasks: [
+    defineTaskSource(
+      combineTaskAudiences(audienceWithPermission('know', 'DataRequest'), audienceWithPermission('edit', 'DataBreach')),
+      privacyTasks,
+    ),
+  ],
   panels: async (_deps, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataLinks(id)}] : [],
   disposables: {
@@ -44,8 +49,8 @@ export const privacy: Module = {
     'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,
   },
   livePages: {
-    'processing-record': processingRecord,
-    'privacy-report': withRecordCoverage(privacyRecords, privacyReport),
+    'processing-record': processingActivitiesLivePage,
+    'privacy-report': withUnrecordedPeriodNote(privacyRecordSource, privacyReport),
   },
   async issuedDocuments() {
     const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import(

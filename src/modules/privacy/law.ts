@@ -15,7 +15,10 @@ export const loadBreachTimeLimits = async (deps: Deps, db: Reader) =>
   (await loadRuleDeadlines(deps, db, {}, breachParameters)).number
 
 /** Returns a function that calculates the due date for answering a data subject request. */
-export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day, kind?: string) => Day> {
+export async function loadDataRequestDueDateCalculator(
+  deps: Deps,
+  db: Reader,
+): Promise<(receivedOn: Day, kind?: string) => Day> {
   const {dueOn} = await loadRuleDeadlines(deps, db, {
     answer: 'data-protection/access-in-30-days',
     stop: 'data-protection/erasure-or-objection-answered',

@@ -4,11 +4,11 @@ import type {LivePage} from '#services/live-pages'
 import {bangkokDay, bangkokInstant, fiscalYearStart} from '#thai'
 import {selectProcessingActivities} from './activity/activity.store.ts'
 import {buildProcessingRecordBlocks, listProcessingActivities} from './activity/activity.ts'
-import {answerDeadline} from './law.ts'
+import {loadDataRequestDueDateCalculator} from './law.ts'
 import {listFileCorrectionsBetween} from './request/request.store.ts'
 import {requestKinds} from './request/request.ts'
 
-export const processingRecord: LivePage = async ({db, provinceId, t}) => {
+export const processingActivitiesLivePage: LivePage = async ({db, provinceId, t}) => {
   const rows = await selectProcessingActivities(db, provinceId)
   return rows.length === 0 ? null : buildProcessingRecordBlocks(listProcessingActivities(rows, t), t)
 }
@@ -21,7 +21,7 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
   const until = fiscalYearStart(fiscalYear + 1)
   if (on < from) return null
   const [dueOf, requests, corrections, breaches] = await Promise.all([
-    answerDeadline(deps, db),
+    loadDataRequestDueDateCalculator(deps, db),
     db
       .selectFrom('dataRequest')
       .select(['kind', 'state', 'dueOn', 'answeredOn'])

@@ -4,10 +4,10 @@ import {processingActivityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type PrivacyCardBuilder, privacyPath} from './privacy.ts'
 import {requestCard} from './request/request.page.ts'
-import {periodSubject, retentionPageHead, retentionPath} from './retention/retention.ts'
+import {retentionPageHead, retentionPath, retentionPeriodSubject} from './retention/retention.ts'
 
 const retentionCard: PrivacyCardBuilder = async (_deps, {ability}, lang) => {
-  if (!canSome(ability, 'read', periodSubject)) return null
+  if (!canSome(ability, 'read', retentionPeriodSubject)) return null
   const {title, lead, tabs} = retentionPageHead('retention', translator(lang))
   const items = tabs.slice(1).map(({label, href}) => ({label, href, note: null, tone: 'neutral'}))
   return {title, lead, href: retentionPath, items}

@@ -1,15 +1,15 @@
 // The shared template of the personal data module's documents. Official documents are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {letterSignature, loadOfficeNames} from '#services/approvals'
+import {loadLetterSignatureBlock, loadOfficeNames} from '#services/approvals'
 import {
   applyWording,
+  blockToPlainLines,
+  buildBodyFromStandardWording,
   type DocumentBody,
-  linesOfBlock,
-  shippedBody,
   toDocumentView,
   type Wording,
 } from '#services/documents'
-import {blocksModel, type LivePageBlock} from '#services/live-pages'
+import {buildReportBlocksModel, type LivePageBlock} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
 
 export const privacyDocumentView = 'privacy/paper'
@@ -20,7 +20,7 @@ type Sheet = {title: string; on: Day; back: string; blocks: LivePageBlock[]}
 export async function buildPrivacyDocument(deps: Deps, db: Reader, unitId: string, {on, blocks, ...sheet}: Sheet) {
   const {unit: province} = await loadOfficeNames(deps, db, unitId)
   const head = {province, date: formatDay(on, 'th', 'long'), to: null, letter: null, signerName: null}
-  return {model: {...sheet, ...head, crumbs: [], blocks: blocksModel(blocks)}, named: []}
+  return {model: {...sheet, ...head, crumbs: [], blocks: buildReportBlocksModel(blocks)}, named: []}
 }
 
 /**
@@ -30,7 +30,7 @@ export async function buildPrivacyDocument(deps: Deps, db: Reader, unitId: strin
 function convertBodyToBlocks({opening, blocks, closing}: DocumentBody): LivePageBlock[] {
   const converted: LivePageBlock[] = opening ? [{text: opening}] : []
   for (const block of blocks) {
-    const text = linesOfBlock(block).join('\n')
+    const text = blockToPlainLines(block).join('\n')
     const last = converted.at(-1)
     if (block.kind === 'heading') converted.push({heading: text})
     else if (last && !last.text) last.text = text
@@ -58,8 +58,15 @@ export async function buildPrivacyLetter(
   wording: Wording,
 ) {
   const {model: frame} = await buildPrivacyDocument(deps, db, wording.unitId, {...sheet, blocks: []})
-  const signed = await letterSignature(deps, db, {unitId: wording.unitId, day: sheet.on})
-  const shipped = {...frame, ...signed, to, letter, refers, document: toDocumentView(shippedBody(wording).document)}
+  const signed = await loadLetterSignatureBlock(deps, db, {unitId: wording.unitId, day: sheet.on})
+  const shipped = {
+    ...frame,
+    ...signed,
+    to,
+    letter,
+    refers,
+    document: toDocumentView(buildBodyFromStandardWording(wording).document),
+  }
   const {model} = await applyWording(db, name, subjectId, {model: shipped, wording, named: []})
-  return {model: {...model, blocks: blocksModel(convertBodyToBlocks(model.document))}, wording, named: []}
+  return {model: {...model, blocks: buildReportBlocksModel(convertBodyToBlocks(model.document))}, wording, named: []}
 }

@@ -1,6 +1,6 @@
-import {listEarliestDates, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 
-export const privacyRecords: RecordSource = {
+export const privacyRecordSource: RecordKeepingStartSource = {
   setting: 'records.privacy',
   firstDays: async (db) => [
     ...(await listEarliestDates(db.selectFrom('dataRequest'), 'receivedOn')),

@@ -19,7 +19,7 @@ import {requestPath, requestSubject} from './request/request.ts'
  * request this is the answer form. For an answered request it is the withdrawal form, because a wrong answer date is
  * corrected by withdrawing the answer and entering it again.
  */
-export const requestResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
+export const findFormToFixDataRequestBreach: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
   const request = await requestById(deps.db, id)
   if (!request || request.destroyedOn || request.state === 'withdrawn') return null
   // Nobody answers a request about their own data.
@@ -38,7 +38,7 @@ function findBreachStep(breach: BreachTable): BreachStepName {
   return completedOn && isSentInTime(breach, completedOn) ? 'mistake' : 'facts'
 }
 
-export const breachResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps}) => {
+export const findFormToFixDataBreachViolation: RuleSubject['mend'] = async (id, _fact, {deps}) => {
   const breach = await breachById(deps.db, id)
   return breach && !breach.destroyedOn ? `${breachPath(id)}/${findBreachStep(breach)}` : null
 }

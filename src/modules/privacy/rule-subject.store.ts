@@ -1,15 +1,21 @@
 // Supplies the facts about data subject requests and data breaches that the compliance rules check.
 
-import {anyTable, can, type Reader, type RecordBatch, type RowOf, readBatch} from '#core'
+import {asUntypedDatabase, can, type Reader, type RecordBatch, type RowOf, readBatch} from '#core'
 import type {RuleSubject, RuleTerm, Subject} from '#core/rules'
 import {hourMs, shortIdCode} from '#lib'
 import {bangkokDay} from '#thai'
-import {breachSubject, hoursLater, listMissingNoticeParts, noticeCompletedOn, noticeParts} from './breach/breach.ts'
+import {
+  addHoursToInstant,
+  breachSubject,
+  listMissingNoticeParts,
+  noticeCompletedOn,
+  requiredBreachNoticeParts,
+} from './breach/breach.ts'
 import {isStopProcessingKind, requestSubject} from './request/request.ts'
-import {breachResolvingForm, requestResolvingForm} from './resolving-forms.ts'
+import {findFormToFixDataBreachViolation, findFormToFixDataRequestBreach} from './resolving-forms.ts'
 
 function loadRowBatch<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: RecordBatch) {
-  const all = anyTable(db)
+  const all = asUntypedDatabase(db)
     .selectFrom(table as 'any')
     .selectAll()
     // Destroyed breaches are skipped, because the rules would misjudge them without the erased reason for a delay.
@@ -39,7 +45,7 @@ export const requestRuleSubject: RuleSubject = {
       label: `คำขอของเจ้าของข้อมูล ${shortIdCode(id)}`,
       facts: {receivedOn, answeredOn, asksToStop: isStopProcessingKind(kind)},
     })),
-  mend: requestResolvingForm,
+  mend: findFormToFixDataRequestBreach,
   mayMend: (ability, record) => can(ability, 'answer', requestSubject, record),
 }
 
@@ -65,7 +71,7 @@ const terms: Record<string, RuleTerm> = {
       th: 'วันที่ครบ {{hours}} ชั่วโมงนับแต่{{than}}',
       en: 'the day on which {{hours}} hours have passed since {{than}}',
     },
-    compute: ({than, hours}) => bangkokDay(hoursLater(String(than), Number(hours))),
+    compute: ({than, hours}) => bangkokDay(addHoursToInstant(String(than), Number(hours))),
   },
 }
 
@@ -80,8 +86,8 @@ const breach: Subject = {
     lateReasonGiven: {type: 'flag', ...label('ชี้แจงเหตุที่แจ้งล่าช้า', 'reasons for the delay given')},
     partsMissing: {
       type: 'list',
-      values: noticeParts,
-      valueKeys: Object.fromEntries(noticeParts.map((part) => [part, `dataBreach.field.${part}`])),
+      values: requiredBreachNoticeParts,
+      valueKeys: Object.fromEntries(requiredBreachNoticeParts.map((part) => [part, `dataBreach.field.${part}`])),
       ...label('สาระสำคัญที่หนังสือแจ้งเหตุยังขาด', 'parts that the notice lacks'),
     },
     noticeCompletedOn: {type: 'date', ...label('วันที่แจ้งสาระสำคัญครบถ้วน', 'day the notice was complete')},
@@ -110,6 +116,6 @@ export const breachRuleSubject: RuleSubject = {
         subjectsToldOn: row.toldOn,
       },
     })),
-  mend: breachResolvingForm,
+  mend: findFormToFixDataBreachViolation,
   mayMend: (ability, record) => can(ability, 'edit', breachSubject, record),
 }

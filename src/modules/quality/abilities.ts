@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 
 declare module '#core' {
   interface Permissions {
@@ -48,7 +48,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {
     allow(['edit', 'propose'], 'QualityAssessment', headed)
-    allow(proposerActions, 'Decision', {...headed, matter: 'quality-assessment'})
+    allow(approvalSubmitterPermissions, 'Decision', {...headed, matter: 'quality-assessment'})
     allow('conclude', 'QualityAssessment', {...headed, kind: 'self'})
     allow(['score', 'conclude'], 'QualityAssessment', {...headed, onPaper: 1})
     allow('plan', 'ImprovementAction', headed)

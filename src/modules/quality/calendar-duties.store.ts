@@ -1,7 +1,7 @@
 import type {Reader} from '#core'
-import {defineCalendarDuty, factsSincePreviousAct, singleActSubject} from '#modules/compliance'
-import {assessmentsPath, selfAssessmentKind, toAssessmentReportAct} from './assessment/assessment.ts'
-import {qualityReportForm, selfAssessmentForm} from './resolving-forms.ts'
+import {buildRollingYearlyDutyFacts, defineCalendarDuty, defineOneStepDutySubject} from '#modules/compliance'
+import {assessmentsPath, getAssessmentReportDateAndYear, selfAssessmentKind} from './assessment/assessment.ts'
+import {findFormToFixQualityReportBreach, findFormToFixSelfAssessmentBreach} from './resolving-forms.ts'
 
 const assessments = (db: Reader, unitId: string) =>
   db.selectFrom('qualityAssessment').select('id').where('unitId', '=', unitId)
@@ -12,7 +12,7 @@ const yearly = {
   record: 'QualityProgramme',
   action: 'correct',
   hears: ['QualityAssessment'],
-  facts: factsSincePreviousAct,
+  facts: buildRollingYearlyDutyFacts,
   href: () => assessmentsPath,
 } as const
 
@@ -20,22 +20,27 @@ export const calendarDuties = [
   defineCalendarDuty({
     ...yearly,
     rule: 'internal-auditors/internal-assessment-yearly',
-    subject: singleActSubject('self-assessment-year', {th: 'การประเมินตนเอง', en: 'internal assessment'}),
+    subject: defineOneStepDutySubject('self-assessment-year', {th: 'การประเมินตนเอง', en: 'internal assessment'}),
     rows: (db, unitId) =>
       assessments(db, unitId)
         .select(['completedOn as day', 'fiscalYear as forYear'])
         .where('kind', '=', selfAssessmentKind)
         .execute(),
-    form: ({fiscalYear}, _, context) => selfAssessmentForm(fiscalYear, context),
+    form: ({fiscalYear}, _, context) => findFormToFixSelfAssessmentBreach(fiscalYear, context),
     task: 'calendarDuty.task.selfAssessment',
   }),
   defineCalendarDuty({
     ...yearly,
     rule: 'internal-auditors/assessment-results-reported',
-    subject: singleActSubject('quality-report-year', {th: 'การรายงานผลการประเมินคุณภาพ', en: 'report on quality'}),
+    subject: defineOneStepDutySubject('quality-report-year', {
+      th: 'การรายงานผลการประเมินคุณภาพ',
+      en: 'report on quality',
+    }),
     rows: async (db, unitId) =>
-      (await assessments(db, unitId).select(['fiscalYear', 'reportedOn']).execute()).map(toAssessmentReportAct),
-    form: ({fiscalYear}, _, context) => qualityReportForm(fiscalYear, context),
+      (await assessments(db, unitId).select(['fiscalYear', 'reportedOn']).execute()).map(
+        getAssessmentReportDateAndYear,
+      ),
+    form: ({fiscalYear}, _, context) => findFormToFixQualityReportBreach(fiscalYear, context),
     task: 'calendarDuty.task.qualityReport',
   }),
 ]

@@ -1,6 +1,6 @@
 import type {Module, Translate} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
-import {buildOverviewCard, type OverviewCard, unrecordedCard} from '#services/briefing'
+import {buildNoDataCard, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {daysBetween, formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildGaugeChart, buildTimelineChart} from '#web/charts'
@@ -34,7 +34,7 @@ export function cycleCard(
 ): OverviewCard {
   const {today, lang, t} = reader
   const heading = {id: 'cycle', title: t('overview.cycle.title'), href: assessmentsPath}
-  if (from === null || dueOn === null) return unrecordedCard(heading, t('cycle.unknown'), t)
+  if (from === null || dueOn === null) return buildNoDataCard(heading, t('cycle.unknown'), t)
   const moments = {
     from: {day: from, label: t('overview.cycle.from')},
     now: {day: today, label: t('cycle.now')},

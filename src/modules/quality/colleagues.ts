@@ -13,7 +13,7 @@ const maxAuditors = 500
 type Colleague = {id: string; name: string}
 
 /** The officials who are posted to the unit. */
-export async function listColleagues(db: Reader, unitId: string): Promise<Colleague[]> {
+export async function listAuditUnitStaff(db: Reader, unitId: string): Promise<Colleague[]> {
   const rows = await loadAuditorBatch(db, {after: null, limit: maxAuditors})
   return rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)}))
 }
@@ -28,14 +28,14 @@ export async function requireTaskOwnerName(
   officialId: string,
   dueOn: Day | null,
 ): Promise<string> {
-  const owner = (await listColleagues(tx.db, unitId)).find(({id}) => id === officialId)
+  const owner = (await listAuditUnitStaff(tx.db, unitId)).find(({id}) => id === officialId)
   if (!owner) throw invalidField('ownerId', 'schedule.problem.notInService')
   if (dueOn) await assertOfficialStays(tx.db, 'ownerId', {officialId, unitId, name: owner.name}, tx.today, dueOn)
   return owner.name
 }
 
-export const colleagueOptions = async (db: Reader, unitId: string) =>
-  (await listColleagues(db, unitId)).map(({id, name}) => ({value: id, label: name}))
+export const loadAuditUnitStaffOptions = async (db: Reader, unitId: string) =>
+  (await listAuditUnitStaff(db, unitId)).map(({id, name}) => ({value: id, label: name}))
 
 /**
  * Whether an official is barred from verifying a task because they own it. Owners may verify their own task only if no

@@ -2,12 +2,12 @@
 
 import {canSome, hasRole, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
-import {assessmentMatter} from './assessment/assessment.ts'
+import {assessmentApprovalKindName} from './assessment/assessment.ts'
 import {externalAssessmentRuleSubject} from './assessment/external-assessment.rule-subject.ts'
-import {assessmentScope} from './assessor/assessment-scope.ts'
+import {resolveAssessmentScope} from './assessor/assessment-scope.ts'
 import {assessorAbilities} from './assessor/assessor.abilities.ts'
 import {assessorPanels} from './assessor/assessor.panel.ts'
 import {assessors} from './assessor/assessor.store.ts'
@@ -16,7 +16,7 @@ import {assessorWarnings} from './assessor/assessor.warnings.ts'
 import {assessorViewMiddleware, assessorViewRecord} from './assessor/assessor-viewing.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {overview} from './cards.ts'
-import {describeCycle} from './cycle/cycle-status.ts'
+import {describeExternalAssessmentStatus} from './cycle/cycle-status.ts'
 import {standardEvidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {assessorNotes} from './note/assessor-note.store.ts'
@@ -31,7 +31,7 @@ export const quality: Module = {
     abilities(define)
     assessorAbilities(define)
   },
-  scopes: {'quality-assessment': assessmentScope},
+  scopes: {'quality-assessment': resolveAssessmentScope},
   middleware: assessorViewMiddleware,
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [
@@ -54,28 +54,30 @@ export const quality: Module = {
   },
   recordWarnings: assessorWarnings,
   issuedDocuments: async () => [
-    (await import('./assessment/assessment.paper.ts')).assessmentSheet,
+    (await import('./assessment/assessment.paper.ts')).assessmentMemorandumTemplate,
     (await import('./assessment/assessment-letter.paper.ts')).assessmentLetter,
   ],
   approvalKinds: {
-    [assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentApproval,
+    [assessmentApprovalKindName]: async () => (await import('./assessment/assessment.paper.ts')).assessmentApproval,
   },
   paperActs: {
     'quality-assessment-completed': async () =>
-      (await import('./assessment/assessment.actions.ts')).assessmentCompletionAct,
+      (await import('./assessment/assessment.actions.ts')).assessmentCompletionOnPaperHandler,
   },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: assessorPanels,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
-  unitStatus: describeCycle,
+  unitStatus: describeExternalAssessmentStatus,
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    defineTaskSource(whoCan('read', 'ImprovementAction'), qualityTasks),
+    defineTaskSource(audienceWithPermission('read', 'ImprovementAction'), qualityTasks),
     defineTaskSource(
-      anyAudience(whoCan('edit', 'QualityAssessment'), ({actor}) => hasRole(actor, 'external-assessor')),
+      combineTaskAudiences(audienceWithPermission('edit', 'QualityAssessment'), ({actor}) =>
+        hasRole(actor, 'external-assessor'),
+      ),
       assessorTasks,
     ),
-    defineTaskSource(whoCan('read', 'StandardEvidence'), readinessTasks),
+    defineTaskSource(audienceWithPermission('read', 'StandardEvidence'), readinessTasks),
   ],
   overview,
 }

@@ -3,13 +3,13 @@
 import {type Actor, can, type Deps, hasRole} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
 import {literalMessage} from '#services/briefing'
-import {countTask, type ReadTasks, singleTaskItem, type Task} from '#services/tasks'
+import {buildSummaryTask, includeItemIfSingle, type ReadTasks, type Task} from '#services/tasks'
 import {addMonths} from '#thai'
-import {listAssessmentsAwaitingHead, listDraftsToAnswer} from './assessment/assessment.store.ts'
+import {listAssessmentDraftsAwaitingResponse, listAssessmentsAwaitingHead} from './assessment/assessment.store.ts'
 import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment/assessment.ts'
 import {listDueCycleSteps} from './cycle/cycle.store.ts'
 import {loadAssessmentCycle} from './cycle/unit-cycle.ts'
-import {countLateImprovements, listUnplannedActions} from './improvement/improvement.store.ts'
+import {countLateImprovements, listUnplannedImprovements} from './improvement/improvement.store.ts'
 import {improvementPath, improvementsPath} from './improvement/improvement.ts'
 
 const describeAssessment = (row: {kind: string; fiscalYear: number}) => ({
@@ -30,13 +30,13 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
     buildCycleWarning(deps, actor, unit.id, today),
     listDueCycleSteps(db, works, addMonths(today, 1)),
     listAssessmentsAwaitingHead(db, headed),
-    listDraftsToAnswer(db, works),
-    listUnplannedActions(db, headed, today),
+    listAssessmentDraftsAwaitingResponse(db, works),
+    listUnplannedImprovements(db, headed, today),
     countLateImprovements(db, works, today),
   ])
   return [
     ...warning,
-    ...countTask('quality.tile.answers', answers.length, assessmentsPath, {
+    ...buildSummaryTask('quality.tile.answers', answers.length, assessmentsPath, {
       items: answers.map((row) => ({about: describeAssessment(row), form: assessmentPath(row.id)})),
     }),
     ...next.map(({id, state, ...row}) => ({
@@ -45,10 +45,10 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
       href: assessmentPath(id),
       form: `${assessmentPath(id)}/${state === 'concluded' ? 'proposal' : 'conclusion'}`,
     })),
-    ...countTask('quality.tile.unplanned', unplanned.length, improvementsPath, {
+    ...buildSummaryTask('quality.tile.unplanned', unplanned.length, improvementsPath, {
       items: unplanned.map(({id, remedy}) => ({about: literalMessage(remedy), form: `${improvementPath(id)}/plan`})),
     }),
-    ...countTask(
+    ...buildSummaryTask(
       'quality.tile.steps',
       steps.length,
       steps[0] ? assessmentPath(steps[0].assessmentId) : assessmentsPath,
@@ -61,9 +61,9 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
         })),
       },
     ),
-    ...countTask('quality.tile.late', late.count, improvementsPath, {
+    ...buildSummaryTask('quality.tile.late', late.count, improvementsPath, {
       dueOn: late.dueOn,
-      ...singleTaskItem(late.count, {
+      ...includeItemIfSingle(late.count, {
         about: literalMessage(late.remedy),
         form: `${improvementPath(late.id)}/follow-ups/new`,
       }),

@@ -2,7 +2,7 @@ import type {Reader} from '#core'
 import {assessmentSubject} from './assessment/assessment.ts'
 
 /** Lists a unit's assessments, oldest first, with everything that decides the next step of each. */
-export const assessmentProgress = (db: Reader, unitId: string) =>
+export const listAssessmentsWithProgress = (db: Reader, unitId: string) =>
   db
     .selectFrom('qualityAssessment as a')
     .selectAll('a')
@@ -34,7 +34,7 @@ export const assessmentProgress = (db: Reader, unitId: string) =>
     .orderBy('completedOn')
     .execute()
 
-export type AssessmentProgress = Awaited<ReturnType<typeof assessmentProgress>>[number]
+export type AssessmentProgress = Awaited<ReturnType<typeof listAssessmentsWithProgress>>[number]
 
 export const registeredAssessorIds = (db: Reader, unitId: string) =>
   db.selectFrom('assessor').select('id').where('unitId', '=', unitId).execute()

@@ -1,9 +1,9 @@
 // Finds the forms in which a user can fix a compliance rule violation concerning quality assessments. If a function
 // returns only a URL path, without a role, the form is for the head of the audit unit.
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
-import {findActForYear} from '#modules/compliance'
-import {findRequestForm, findSignatureCorrection} from '#services/approvals'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {findDutyCompletionForYear} from '#modules/compliance'
+import {findFormToCorrectSignature, findRequestForm} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {
   acceptsReceivedReport,
@@ -12,22 +12,22 @@ import {
   assessmentsPath,
   canAmendAssessment,
   externalAssessmentsPath,
-  hasUnitBeenHeard,
-  isCompleted,
+  getAssessmentReportDateAndYear,
+  hasUnitHadChanceToRespond,
+  isAssessmentCompleted,
   isFromReceivedReport,
   isPastPaperAssessment,
   isReportedOnPaper,
   isSelfAssessment,
   receivedReportPath,
-  toAssessmentReportAct,
 } from './assessment/assessment.ts'
 import {assessorPath, assessorsPath, assessorTeamPath} from './assessor/assessor.ts'
 import {readAssessorTeam} from './assessor/read-team.ts'
-import {isAssessmentAuthor, listAssessorObstacles} from './assessor/selection.ts'
+import {isAssessmentAuthor, listAssessorIneligibilityReasons} from './assessor/selection.ts'
 import {improvementPath} from './improvement/improvement.ts'
-import {type AssessmentProgress, assessmentProgress, registeredAssessorIds} from './resolving-forms.store.ts'
+import {type AssessmentProgress, listAssessmentsWithProgress, registeredAssessorIds} from './resolving-forms.store.ts'
 
-const readProgress = ({deps, unitId}: ResolvingFormContext) => assessmentProgress(deps.db, unitId ?? '')
+const readProgress = ({deps, unitId}: FormToFixBreachContext) => listAssessmentsWithProgress(deps.db, unitId ?? '')
 
 const datesPath = (id: string) => `${assessmentPath(id)}/dates`
 
@@ -35,7 +35,7 @@ const datesPath = (id: string) => `${assessmentPath(id)}/dates`
  * Finds the form that corrects a completed assessment's report. There is none while the report awaits the governor, or
  * if the assessors signed the result in Mukda.
  */
-function reportCorrectionForm(row: AssessmentProgress): ResolvingForm {
+function reportCorrectionForm(row: AssessmentProgress): FormToFixBreach {
   if (acceptsReceivedReport(row)) return receivedReportPath(row.id)
   return canAmendAssessment(row) && (isFromReceivedReport(row) || row.onPaper === 1)
     ? `${assessmentPath(row.id)}/revision`
@@ -43,22 +43,26 @@ function reportCorrectionForm(row: AssessmentProgress): ResolvingForm {
 }
 
 /** Finds the next step towards a conclusion, or the form that corrects a completed assessment. */
-function conclusionForm(row: AssessmentProgress, {deps, caller}: ResolvingFormContext): ResolvingForm {
+function conclusionForm(row: AssessmentProgress, {deps, caller}: FormToFixBreachContext): FormToFixBreach {
   const path = assessmentPath(row.id)
-  if (isCompleted(row)) return reportCorrectionForm(row)
+  if (isAssessmentCompleted(row)) return reportCorrectionForm(row)
   if (row.state === 'preparing') return `${path}/start`
   if (row.state === 'answering') return `${path}#answers`
   const role = isSelfAssessment(row) || row.onPaper === 1 ? 'chief-auditor' : 'external-assessor'
   if (row.unscoredId && !isPastPaperAssessment(row, deps.clock.today()))
     return {href: `${path}/scores`, isAllowed: can(caller.ability, 'score', assessmentSubject, row), role}
-  if (!hasUnitBeenHeard(row)) return {waitsFor: 'assessor'}
+  if (!hasUnitHadChanceToRespond(row)) return {waitsFor: 'assessor'}
   return {href: `${path}/conclusion`, isAllowed: can(caller.ability, 'conclude', assessmentSubject, row), role}
 }
 
-function selfAssessmentStep(rows: AssessmentProgress[], year: number, context: ResolvingFormContext): ResolvingForm {
+function selfAssessmentStep(
+  rows: AssessmentProgress[],
+  year: number,
+  context: FormToFixBreachContext,
+): FormToFixBreach {
   const {deps, caller, unitId} = context
   const row = rows.find((each) => isSelfAssessment(each) && each.fiscalYear === year)
-  if (row) return isCompleted(row) ? datesPath(row.id) : conclusionForm(row, context)
+  if (row) return isAssessmentCompleted(row) ? datesPath(row.id) : conclusionForm(row, context)
   if (year > fiscalYearOf(deps.clock.today())) return {waitsFor: 'period'}
   return {
     href: `${assessmentsPath}/new?year=${year}`,
@@ -66,13 +70,18 @@ function selfAssessmentStep(rows: AssessmentProgress[], year: number, context: R
   }
 }
 
-export const selfAssessmentForm = async (year: number, context: ResolvingFormContext): Promise<ResolvingForm> =>
-  selfAssessmentStep(await readProgress(context), year, context)
+export const findFormToFixSelfAssessmentBreach = async (
+  year: number,
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> => selfAssessmentStep(await readProgress(context), year, context)
 
-export async function qualityReportForm(year: number, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFormToFixQualityReportBreach(
+  year: number,
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const rows = await readProgress(context)
-  const reported = findActForYear(
-    rows.map((row) => ({...row, ...toAssessmentReportAct(row)})),
+  const reported = findDutyCompletionForYear(
+    rows.map((row) => ({...row, ...getAssessmentReportDateAndYear(row)})),
     year,
   )
   if (reported && isReportedOnPaper(reported)) return datesPath(reported.id)
@@ -80,7 +89,7 @@ export async function qualityReportForm(year: number, context: ResolvingFormCont
   if (reported)
     return reported.sentOn || !canAmendAssessment(reported)
       ? null
-      : findSignatureCorrection(assessmentSubject, reported.id, context)
+      : findFormToCorrectSignature(assessmentSubject, reported.id, context)
   const ofYear = rows.filter(({fiscalYear}) => fiscalYear === year)
   const requestId = ofYear.find((row) => row.requestId)?.requestId
   if (requestId) return findRequestForm(requestId, context)
@@ -91,26 +100,26 @@ export async function qualityReportForm(year: number, context: ResolvingFormCont
 /**
  * Finds the form that resolves a five-year cycle's compliance result. `context.occurrence` is the cycle's start date.
  */
-export async function externalCycleForm(context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFormToFixAssessmentCycleBreach(context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const rows = (await readProgress(context)).filter((row) => !isSelfAssessment(row))
   const late = context.isPast && rows.find(({completedOn}) => completedOn !== null && completedOn > context.occurrence)
   if (late) return datesPath(late.id)
-  const running = rows.find((row) => !isCompleted(row))
+  const running = rows.find((row) => !isAssessmentCompleted(row))
   if (running?.onPaper && running.unscoredId) return receivedReportPath(running.id)
   return running ? conclusionForm(running, context) : `${externalAssessmentsPath}/new`
 }
 
 const teamFactNames = ['assessorsIndependent', 'assessorsQualified', 'teamHoldsCia', 'asked']
 
-export async function externalAssessmentForm(
+export async function findFormToFixExternalAssessmentBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const row = (await readProgress(context)).find((each) => each.id === id)
   if (!row) return null
   if (teamFactNames.includes(fact)) return teamForm(row, context)
-  if (fact !== 'improvementPlanOn' || !isCompleted(row)) return conclusionForm(row, context)
+  if (fact !== 'improvementPlanOn' || !isAssessmentCompleted(row)) return conclusionForm(row, context)
   return row.unplannedId && !context.isPast ? `${improvementPath(row.unplannedId)}/plan` : datesPath(id)
 }
 
@@ -118,14 +127,17 @@ export async function externalAssessmentForm(
  * Finds the form that deals with the first ineligible assessor. If all are eligible, the team lacks a member or a
  * Certified Internal Auditor (CIA), so the form adds an assessor.
  */
-async function teamForm(row: AssessmentProgress, {deps: {db, clock}}: ResolvingFormContext): Promise<ResolvingForm> {
+async function teamForm(
+  row: AssessmentProgress,
+  {deps: {db, clock}}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const path = assessorTeamPath(row.id)
   const team = (await readAssessorTeam(db, row, clock.today())).filter(({part}) =>
     isAssessmentAuthor(part, row.completedOn),
   )
-  const unfit = team.find(({assessor, ties}) => listAssessorObstacles(row.kind, assessor, ties).length > 0)
+  const unfit = team.find(({assessor, ties}) => listAssessorIneligibilityReasons(row.kind, assessor, ties).length > 0)
   if (unfit?.part.declaredOn === null) return `${path}/${unfit.part.id}/declaration`
-  if (isCompleted(row) || unfit?.part.endedOn) {
+  if (isAssessmentCompleted(row) || unfit?.part.endedOn) {
     const author = unfit ?? team[0]
     return author ? `${assessorPath(author.assessor.id)}/edit` : reportCorrectionForm(row)
   }

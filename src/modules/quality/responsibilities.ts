@@ -2,7 +2,7 @@ import {can} from '#core'
 import type {ResponsibilityKind} from '#services/handover'
 import {assessmentPath} from './assessment/assessment.ts'
 import {listAssignedAssessments} from './assessor/selection.store.ts'
-import {listOwnersOpenSteps} from './cycle/cycle.store.ts'
+import {listOpenPreparationStepsByOwner} from './cycle/cycle.store.ts'
 import {reassignCycleStep} from './cycle/cycle-step.actions.ts'
 import {reassignImprovement} from './improvement/improvement.actions.ts'
 import {listOwnersOpenImprovements} from './improvement/improvement.store.ts'
@@ -27,7 +27,7 @@ const cycleStep: ResponsibilityKind = {
   columns: ['cycle_step.owner_id'],
   mayLapse: true,
   of: async (db, {officialId}) =>
-    (await listOwnersOpenSteps(db, officialId)).map(({id, name, assessmentId, unitId}) => ({
+    (await listOpenPreparationStepsByOwner(db, officialId)).map(({id, name, assessmentId, unitId}) => ({
       id,
       label: name,
       href: assessmentPath(assessmentId),

@@ -1,9 +1,9 @@
 import type {Reader} from '#core'
-import type {ResolvingFormContext} from '#core/rules'
-import {defineCalendarDuty, singleActSubject} from '#modules/compliance'
+import type {FormToFixBreachContext} from '#core/rules'
+import {defineCalendarDuty, defineOneStepDutySubject} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 import {civilServantStaffKind, employeeStaffKind, type RoundKey, roundPath, roundsPath} from './round/round.ts'
-import {orderingForm} from './rule-subject/resolving-forms.store.ts'
+import {findFormToFixSalaryOrderBreach} from './rule-subject/resolving-forms.store.ts'
 
 /**
  * Builds the common settings for the recurring legal duty to issue salary increase orders. A salary round fulfils the
@@ -22,8 +22,8 @@ const buildRoundDuty = (staffKind: RoundKey['staffKind']) =>
       return rows.map((row) => ({...row, day: addDays(row.effectiveOn, -1)}))
     },
     href: () => roundsPath,
-    form: ({endsOn}: {endsOn: Day}, _fact: string, context: ResolvingFormContext) =>
-      orderingForm({staffKind, effectiveOn: addDays(endsOn, 1)}, context),
+    form: ({endsOn}: {endsOn: Day}, _fact: string, context: FormToFixBreachContext) =>
+      findFormToFixSalaryOrderBreach({staffKind, effectiveOn: addDays(endsOn, 1)}, context),
     recordHref: roundPath,
   }) as const
 
@@ -32,7 +32,10 @@ export const calendarDuties = [
     ...buildRoundDuty(civilServantStaffKind),
     rule: 'civil-service/pay-rise-ordered',
     months: 6,
-    subject: singleActSubject('pay-rise-half-year', {th: 'การออกคำสั่งเลื่อนเงินเดือน', en: 'order of salary increases'}),
+    subject: defineOneStepDutySubject('pay-rise-half-year', {
+      th: 'การออกคำสั่งเลื่อนเงินเดือน',
+      en: 'order of salary increases',
+    }),
     facts: ({endsOn, beginsOn, row}) =>
       row || endsOn >= beginsOn ? {countsFrom: addDays(endsOn, 1), doneOn: row?.orderedOn ?? null} : null,
     task: 'calendarDuty.task.salary',
@@ -40,7 +43,10 @@ export const calendarDuties = [
   defineCalendarDuty({
     ...buildRoundDuty(employeeStaffKind),
     rule: 'civil-service/employee-rise-ordered',
-    subject: singleActSubject('employee-rise-year', {th: 'การออกคำสั่งเลื่อนค่าตอบแทน', en: 'order of wage increases'}),
+    subject: defineOneStepDutySubject('employee-rise-year', {
+      th: 'การออกคำสั่งเลื่อนค่าตอบแทน',
+      en: 'order of wage increases',
+    }),
     // The duty applies only once a round has begun, because nothing else shows that the province itself orders
     // government employees' increases.
     facts: ({row}) => (row ? {countsFrom: row.effectiveOn, doneOn: row.orderedOn} : null),

@@ -1,19 +1,19 @@
 // The rounds of salary increases: who is raised, by how much, within which budget, and the orders that follow.
 
 import {canSome, type Module} from '#core'
-import {defineTaskSource, whoCan} from '#services/tasks'
+import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {recheckSalaryResults, scheduleSalaryRecheck} from './amendment/amendment.actions.ts'
 import {salarySourceSubjects} from './amendment/amendment.store.ts'
 import {syncAmendmentBudgets} from './amendment/budget.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {salaryLines} from './line/line.store.ts'
-import {scoresIntake} from './line/scores.actions.ts'
+import {createSalaryScoreImportHandler} from './line/scores.actions.ts'
 import {syncRoundsWithOrders} from './order/settle.actions.ts'
 import {salaryPanels} from './panel.ts'
 import {syncSalaryScreening} from './round/round.actions.ts'
 import {hasReadableRound, salaryRoundEntity} from './round/round.store.ts'
-import {recheckJob, roundsPath} from './round/round.ts'
+import {roundsPath, salaryRecheckJobName} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
 import {salaryTasks} from './tasks.ts'
@@ -26,7 +26,7 @@ export const salary: Module = {
   paperActs: {'own-increase-answered': async () => ({label: 'salaryLine.ownAnswers', subject: 'SalaryLine'})},
   records: {...salaryTables.record, ...salaryRoundEntity.record, ...salaryLines.record},
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
-  imports: {'salary-scores': scoresIntake},
+  imports: {'salary-scores': createSalaryScoreImportHandler},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).salaryPublication],
   editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableSalaryLetters],
   listeners: (deps) => [
@@ -35,9 +35,9 @@ export const salary: Module = {
     {hears: ['AppraisalRound'], listen: syncSalaryScreening(deps)},
     {hears: [...salarySourceSubjects, 'Order'], listen: scheduleSalaryRecheck},
   ],
-  jobs: {[recheckJob]: recheckSalaryResults},
-  salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRounds,
-  tasks: [defineTaskSource(whoCan('edit', 'SalaryRound'), salaryTasks)],
+  jobs: {[salaryRecheckJobName]: recheckSalaryResults},
+  salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRoundOperations,
+  tasks: [defineTaskSource(audienceWithPermission('edit', 'SalaryRound'), salaryTasks)],
   panels: salaryPanels,
   nav: [
     {

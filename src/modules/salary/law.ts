@@ -1,6 +1,6 @@
 // Reads a salary round's legal parameters and eligibility conditions from the rules.
 import type {Deps, Reader} from '#core'
-import type {Evaluation, Facts, LawNumbers} from '#core/rules'
+import type {Evaluation, Facts, RuleParametersAndEvaluator} from '#core/rules'
 import {lawNumbers, loadRuleDeadlines} from '#modules/compliance'
 import {isEmployeeRound, type RoundKey} from './round/round.ts'
 
@@ -46,7 +46,7 @@ export async function loadSalaryLaw(deps: LawDeps, db: Reader, round: RoundKey):
 const eligibilityRules = ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-suspension-and-sentence']
 
 export async function loadEligibilityEvaluator(deps: LawDeps, db: Reader, round: RoundKey) {
-  const rules: LawNumbers[] = []
+  const rules: RuleParametersAndEvaluator[] = []
   for (const name of isEmployeeRound(round) ? ['employee-rise'] : eligibilityRules)
     rules.push(await lawNumbers({...deps, db}, `civil-service/${name}`))
   // Evaluations are cached, because many officials have the same score and no leave.
@@ -57,7 +57,7 @@ export async function loadEligibilityEvaluator(deps: LawDeps, db: Reader, round:
     )
 }
 
-export async function grievanceDays(deps: LawDeps, db: Reader): Promise<number> {
+export async function loadGrievanceTimeLimitDays(deps: LawDeps, db: Reader): Promise<number> {
   const {number} = await loadRuleDeadlines(deps, db, {}, {days: ruleParameter('grievance-in-30-days', 'days')})
   return number('days', deps.clock.today())
 }

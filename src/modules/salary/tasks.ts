@@ -2,7 +2,7 @@ import {type Ability, type Caller, can, canSome, type Deps, type Reader} from '#
 import {orderPath} from '#modules/personnel'
 import type {Task} from '#services/tasks'
 import {selectLinesToAmend} from './amendment/amendment.store.ts'
-import {firstUnissuedOrders, salaryRoundEntity, unissuedOrders} from './round/round.store.ts'
+import {listFirstUnissuedOrderPerStatus, salaryRoundEntity, unissuedOrders} from './round/round.store.ts'
 import {amendmentsPath, isEmployeeRound, roundPath} from './round/round.ts'
 import type {SalaryRoundTable} from './tables.ts'
 
@@ -13,7 +13,7 @@ import type {SalaryRoundTable} from './tables.ts'
  */
 async function nextForm(db: Reader, ability: Ability, {id, state}: SalaryRoundTable): Promise<Pick<Task, 'form'>> {
   if (state === 'open') return {}
-  const [order, ...others] = await firstUnissuedOrders(db, id)
+  const [order, ...others] = await listFirstUnissuedOrderPerStatus(db, id)
   if (!order) return state === 'ordered' ? {form: `${roundPath(id)}/notification`} : {}
   if (others.length > 0 || order.state === 'proposed' || !can(ability, 'draft', 'Order', order)) return {}
   return {form: `${orderPath(order.id)}/${order.state === 'draft' ? 'proposal' : 'issue'}`}

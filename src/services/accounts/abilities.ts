@@ -1,6 +1,11 @@
 import type {DefineAbilities, Role} from '#core'
 import {initialOverseerRoles, overseerRoles} from '#services/alerts'
-import {isSingleRecordRole, privilegedRoles, provincialHrRoles, signerOfficeRoles} from './role-grant/role-grant.ts'
+import {
+  isSingleRecordRole,
+  privilegedRoles,
+  provincialHrRoles,
+  rolesNotifiedOfGrantByOrder,
+} from './role-grant/role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -47,7 +52,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   const waiting = {awaitsSecond: true, confirmedAt: null}
   const byAnother = {...waiting, revokedAt: null, grantedBy: {$ne: me}, accountId: {$ne: me}}
   if (has(...provincialHrRoles) && !actor.token) allow('record', 'RoleGrant', byAnother)
-  if (has(...provincialHrRoles, ...signerOfficeRoles)) allow(['read', 'follow'], 'RoleGrant', {awaitsSecond: true})
+  if (has(...provincialHrRoles, ...rolesNotifiedOfGrantByOrder))
+    allow(['read', 'follow'], 'RoleGrant', {awaitsSecond: true})
   if (has(...initialOverseerRoles))
     allow('refuse', 'RoleGrant', {
       waived: {$in: ['nobody-could', 'console']},

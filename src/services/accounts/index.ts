@@ -1,11 +1,11 @@
 // The accounts service: user accounts, sign-in, sessions and role grants.
 
 import {canSome, hasRole, type Module} from '#core'
-import {defineTaskSource, whoCan} from '#services/tasks'
+import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {demoRoutes} from './demo/demo.routes.ts'
 import {invitationsPath} from './invitation/invitation.ts'
-import {accountLinkRoutes} from './link/account-link.routes.ts'
+import {passwordSetupLinkRoutes} from './link/account-link.routes.ts'
 import {renameOutdatedAccounts, syncAccountNames} from './official/name-sync.ts'
 import {unlinkedHrAccountTasks} from './official/unlinked-hr-account.tasks.ts'
 import {records} from './records.ts'
@@ -17,7 +17,7 @@ import {purgeExpiredSessionData} from './session/cleanup.ts'
 import {setupRedirectMiddleware, setupRoutes} from './setup/setup.routes.ts'
 import {signInRoutes} from './sign-in/sign-in.routes.ts'
 
-export {accountsWithFirstFactor, accountsWithResetAccess} from './account/access-reset.ts'
+export {listAccountsNewlyUsingTwoFactor, listAccountsWithAccessReset} from './account/access-reset.ts'
 export {buildOfficialLinkAlert, createAccount} from './account/account.actions.ts'
 export {newAccountFields} from './account/account.fields.ts'
 export {
@@ -41,32 +41,32 @@ export {
 export {requireSignedInAccount} from './account/own-account.routes.ts'
 export {addLanguageToPath, buildPublicFormView, buildRefusalNotice} from './form-page.ts'
 export {createPasswordLink} from './link/account-link.actions.ts'
-export {publicUrl} from './link/account-link.page.ts'
+export {getPublicBaseUrl} from './link/account-link.page.ts'
 export {
   listMandateHolderIds,
   listMandateStartDates,
   parseMandateAgencies,
-  parseMandateMatters,
+  parseMandateDocumentTypes,
 } from './mandate/mandate.store.ts'
 export type {MandateTable} from './mandate/mandate.tables.ts'
-export {mfa, resetFactor} from './mfa/index.ts'
+export {mfa, resetSecondFactors} from './mfa/index.ts'
 export {isSecondFactorRequired, lacksRequiredFactor} from './mfa/mfa.store.ts'
 export {loadMfaContext, reauthenticationPath, requireRecentAuthentication} from './mfa/mfa-context.ts'
 export {excludeDepartedOfficials, hasDeparted} from './official/departed.ts'
 export {
   findOfficialsByName,
   type OfficialNameMatch,
-  officialIndex,
+  officialSearchIndex,
   splitNameAndPositionNumber,
 } from './official/name-search.store.ts'
 export {listOpenUnitNames} from './official/person.store.ts'
 export {
   confirmGrant,
   correctGrantEndDate,
-  type EndedDuty,
   endGrantsOverRecord,
   grantRole,
   grantRoleOverRecord,
+  type OfficialPostEnding,
   restoreRevokedGrant,
   revokeGrantsForEndedDuty,
   secureAccountBeforeRestore,
@@ -75,11 +75,11 @@ export {buildGrantRows} from './role-grant/role-grant.page.ts'
 export {
   allGrantsInForce,
   findVisibleGrant,
-  grantsToConfirm,
   listGrantsHeldOn,
+  listRoleGrantsToConfirm,
   listRoleHolderIds,
+  listRoleStartDates,
   loadRolesEverGranted,
-  roleStartDays,
   selectGrantsConfirmedByOrder,
   selectRoleHolders,
 } from './role-grant/role-grant.store.ts'
@@ -88,14 +88,14 @@ export {
   getRoleScopeKind,
   isSingleRecordRole,
   protectedRoles,
-  signerOfficeRoles,
+  rolesNotifiedOfGrantByOrder,
   toRoleMessages,
   wasAccountOpenOn,
 } from './role-grant/role-grant.ts'
 export {checkSignaturesAfterEndDate} from './role-grant/signed-after.store.ts'
 export {listDuplicateHolderWarnings} from './role-grant/two-holders.ts'
 export {listUnitsInRoleScope} from './role-grant/unit-reach.store.ts'
-export {overseerAccounts, selectUnexpiredMandates} from './second-person/second-person.store.ts'
+export {listOversightOfficerAccounts, selectUnexpiredMandates} from './second-person/second-person.store.ts'
 export {buildAccountAlert} from './second-person/second-person.ts'
 export {authenticate, createAbilityBuilder, requireSignIn, sessionCookie} from './session/authenticate.ts'
 export {purgeExpiredSessionData} from './session/cleanup.ts'
@@ -110,7 +110,7 @@ export const accounts: Module = {
   publicRoutes(router, deps) {
     setupRoutes(router, deps)
     signInRoutes(router, deps)
-    accountLinkRoutes(router, deps)
+    passwordSetupLinkRoutes(router, deps)
     demoRoutes(router, deps)
   },
   pages: {under: ['account', 'accounts'], read: async () => (await import('./routes.ts')).routes},
@@ -144,8 +144,8 @@ export const accounts: Module = {
     },
   ],
   tasks: [
-    {concerns: whoCan('confirm', 'RoleGrant'), read: confirmationTasks},
-    {concerns: whoCan('replace', 'RoleGrant'), read: vacantRoleTasks},
+    {concerns: audienceWithPermission('confirm', 'RoleGrant'), read: confirmationTasks},
+    {concerns: audienceWithPermission('replace', 'RoleGrant'), read: vacantRoleTasks},
     {concerns: ({actor}) => hasRole(actor, 'administrator', 'hr-head'), read: duplicateHolderTasks},
     defineTaskSource(({actor}) => hasRole(actor, 'administrator', 'chief-auditor'), unlinkedHrAccountTasks),
   ],

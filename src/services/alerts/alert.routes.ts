@@ -17,7 +17,7 @@ import {
   validateRowSelection,
 } from '#web'
 import {alertColumnHeadings, alertRows} from './alert.page.ts'
-import {alertsToAcknowledge, canReadAlerts, readableAlerts} from './alert.store.ts'
+import {alertsToAcknowledge, canReadAlerts, listReadableAlerts} from './alert.store.ts'
 import {alertsPath} from './alert.ts'
 
 const alerts = withEvents('alert', {subject: 'Alert', event: 'alerts.alert', own: []})
@@ -29,7 +29,7 @@ async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const t = translatorFor(ctx)
   const isOpen = parseQueryParams(ctx).show !== 'acknowledged'
   const before = readPageOffset(ctx)
-  const all = await readableAlerts(deps, caller.ability, {isOpen})
+  const all = await listReadableAlerts(deps, caller.ability, {isOpen})
   const own = isOpen ? pluckIds(await alertsToAcknowledge(deps, caller)) : []
   const rows = await alertRows(deps, all.slice(before, before + tickPageSize + 1), lang)
   const tabs = [

@@ -59,7 +59,7 @@ type AlertDeps = Pick<Deps, 'db' | 'modules' | 'clock'>
 type Filter = {isOpen?: boolean; month?: string}
 
 /** Lists the alerts that the user may read and that match the filter, latest first. */
-export async function readableAlerts(deps: AlertDeps, ability: Ability, {isOpen, month}: Filter) {
+export async function listReadableAlerts(deps: AlertDeps, ability: Ability, {isOpen, month}: Filter) {
   const rows = await selectPermittedAlerts(deps.db, ability, 'read')
     .$if(isOpen !== undefined, (query) => query.where('acknowledgedOn', isOpen ? 'is' : 'is not', null))
     .$if(month !== undefined, (query) => query.where('raisedOn', 'like', `${month}-%`))
@@ -71,7 +71,7 @@ export async function readableAlerts(deps: AlertDeps, ability: Ability, {isOpen,
  * Lists the ids of the accounts that hold a role which no second person confirmed and whose alert is still
  * unacknowledged.
  */
-export async function listAccountsWithUncheckedRole(db: Reader): Promise<(string | null)[]> {
+export async function listAccountsWithUnverifiedRole(db: Reader): Promise<(string | null)[]> {
   const rows = await db
     .selectFrom('roleGrant')
     .innerJoin('alert', 'alert.subjectId', 'roleGrant.id')
@@ -84,15 +84,15 @@ export async function listAccountsWithUncheckedRole(db: Reader): Promise<(string
   return rows.map(({accountId}) => accountId)
 }
 
-export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
-  (await listAccountsWithUncheckedRole(db)).includes(accountId)
+export const hasUnverifiedRoleGrant = async (db: Reader, accountId: string | null): Promise<boolean> =>
+  (await listAccountsWithUnverifiedRole(db)).includes(accountId)
 
 /**
  * Whether the actor may be relied on to verify other users' actions. An account whose own role nobody has verified is
  * not trusted, because it might be a test account. The head of HR and the chief auditor are always trusted.
  */
 export const isTrustedVerifier = async (db: Reader, actor: Actor): Promise<boolean> =>
-  hasRole(actor, ...initialOverseerRoles) || !(await hasUncheckedRole(db, actor.accountId))
+  hasRole(actor, ...initialOverseerRoles) || !(await hasUnverifiedRoleGrant(db, actor.accountId))
 
 /** Lists the open alerts that the caller may acknowledge, which excludes alerts caused by or concerning the caller. */
 export async function alertsToAcknowledge(deps: AlertDeps, {ability, actor}: Caller) {

@@ -1,18 +1,23 @@
 // Alerts report sensitive actions that one person took alone. An alert is shown to the oversight officers until an
 // uninvolved officer acknowledges it.
 import {canSome, type Module} from '#core'
-import {anyAudience, type ReadTasks, whoCan} from '#services/tasks'
-import {canReadAlerts, readableAlerts, storeAlerts} from './alert.store.ts'
+import {audienceWithPermission, combineTaskAudiences, type ReadTasks} from '#services/tasks'
+import {canReadAlerts, listReadableAlerts, storeAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
 export {alertRows} from './alert.page.ts'
-export {hasUncheckedRole, isTrustedVerifier, listAccountsWithUncheckedRole, readableAlerts} from './alert.store.ts'
+export {
+  hasUnverifiedRoleGrant,
+  isTrustedVerifier,
+  listAccountsWithUnverifiedRole,
+  listReadableAlerts,
+} from './alert.store.ts'
 export {formatAlertValue, initialOverseerRoles, overseerRoles} from './alert.ts'
 
 const alertTasks: ReadTasks = async (deps, {ability, actor}) => {
   const acknowledges = canSome(ability, 'acknowledge', 'Alert')
   if (!acknowledges && !canSome(ability, 'follow', 'Alert')) return []
-  const all = await readableAlerts(deps, ability, {isOpen: true})
+  const all = await listReadableAlerts(deps, ability, {isOpen: true})
   const open = all.filter(({causedBy}) => causedBy !== actor.accountId)
   if (!open[0]) return []
   const isTask = acknowledges && open.some(({concerns}) => concerns !== actor.accountId)
@@ -25,6 +30,14 @@ export const alerts: Module = {
   pages: {under: ['alerts'], read: async () => (await import('./alert.routes.ts')).alertRoutes},
   abilities,
   listeners: [storeAlerts],
-  tasks: [{concerns: anyAudience(whoCan('acknowledge', 'Alert'), whoCan('follow', 'Alert')), read: alertTasks}],
+  tasks: [
+    {
+      concerns: combineTaskAudiences(
+        audienceWithPermission('acknowledge', 'Alert'),
+        audienceWithPermission('follow', 'Alert'),
+      ),
+      read: alertTasks,
+    },
+  ],
   nav: [{label: 'alert.many', href: alertsPath, group: 'office', order: 5, hidden: 'when-empty', shows: canReadAlerts}],
 }

@@ -1,5 +1,5 @@
 // Authenticates a request as the owner of its token, within the token's scope.
-import {awaitBriefly, type Deps, nameInTrail, systemActor, transact} from '#core'
+import {awaitWriteOrContinueInBackground, type Deps, nameInTrail, systemActor, transact} from '#core'
 import {forbidden, notFound, Refusal} from '#lib'
 import {buildAccountActor, lacksRequiredFactor, wasSeenRecently} from '#services/accounts'
 import {type Ctx, chosenLang, findRoutePattern} from '#web'
@@ -27,7 +27,7 @@ export async function authenticateToken(ctx: Ctx, deps: Deps, secret: string): P
   const {id, name, accountId, ownerName, lang, officialId, lastUsedAt} = token
   ctx.state.lang = chosenLang(ctx) ?? lang
   if (lastUsedAt === null || !wasSeenRecently(lastUsedAt, now))
-    await awaitBriefly(
+    await awaitWriteOrContinueInBackground(
       deps,
       touchToken(deps.db, id, now).catch(() => {}),
     )

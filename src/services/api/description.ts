@@ -128,7 +128,10 @@ function describeOperation({modules}: Deps, route: Route, list: ApiListDescripti
 }
 
 function describeResponses({method, path}: Route, list: ApiListDescription | undefined) {
-  if (list) return {200: {description: 'One page of the list.', content: json(toJsonSchema(shapes.list(list)))}}
+  if (list)
+    return {
+      200: {description: 'One page of the list.', content: json(toJsonSchema(shapes.buildListResponseSchema(list)))},
+    }
   if (path === openApiPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
   if (method === 'POST') return {'2XX': ref('responses', 'done')}
   return {200: ref('responses', 'page'), '3XX': ref('responses', 'elsewhere')}

@@ -2,7 +2,7 @@
 
 import type {Module} from '#core'
 import {once} from '#lib'
-import {allUsersAudience, countTask, type ReadTasks} from '#services/tasks'
+import {allUsersAudience, buildSummaryTask, type ReadTasks} from '#services/tasks'
 import {revokeTokensLackingFactor, revokeTokensOnAccessChange} from './token.actions.ts'
 import {listUnacknowledgedTokens} from './token.store.ts'
 import {apiTokens, tokensPath} from './token.ts'
@@ -11,16 +11,16 @@ import {openApiPath} from './token-access.ts'
 export {bearerTokenMiddleware} from './bearer.ts'
 export type {ApiListDescription} from './module-api.ts'
 export {
-  arrangementQuery,
   badge,
+  buildOptionalPathSchema,
   day,
   href,
   id,
-  linkTo,
-  maybeText,
+  nullableText,
   opaqueObject,
   opaqueObjects,
   pickListFields,
+  sortAndCountQueryParams,
   text,
   year,
 } from './shapes.ts'
@@ -30,7 +30,7 @@ export {defaultTokenExpiryDate} from './token.ts'
 export {listTokenAreas} from './token-access.ts'
 
 const tokenTasks: ReadTasks = async ({db}, {actor}) =>
-  countTask('token.unknown.check', (await listUnacknowledgedTokens(db, actor.accountId)).length, tokensPath)
+  buildSummaryTask('token.unknown.check', (await listUnacknowledgedTokens(db, actor.accountId)).length, tokensPath)
 
 export const api: Module = {
   name: 'api',

@@ -4,7 +4,7 @@ import {idPattern, refusalHttpStatus} from '#lib'
 import type {ApiListDescription} from './module-api.ts'
 
 export const text = z.string()
-export const maybeText = text.nullable()
+export const nullableText = text.nullable()
 export const id = text.regex(idPattern).describe('The id of the record, a ULID.')
 export const day = text.regex(/^\d{4}-\d\d-\d\d$/).describe('A day of the Gregorian calendar, YYYY-MM-DD.')
 export const href = text.describe('The path of its page in this installation.')
@@ -20,7 +20,7 @@ const field = z.looseObject({
   name: text.describe('The name under which its value is sent.'),
   kind: z.enum(['text', 'password', 'date', 'money', 'select', 'radios', 'checkbox', 'checkboxes', 'textarea', 'file']),
   label: text,
-  help: maybeText,
+  help: nullableText,
   optional: z.boolean(),
   value: text.describe('What it holds now.'),
   max: z.int().nullable().describe('The most characters.'),
@@ -29,7 +29,7 @@ const field = z.looseObject({
 
 export const form = z.looseObject({
   list: z.array(field).describe('The fields as this reader gets them for this record.'),
-  submission: maybeText,
+  submission: nullableText,
   version: z.int().nullable(),
   multipart: z.boolean().describe('It takes files.'),
 })
@@ -55,7 +55,7 @@ export const refusal = z.object({
 
 export const opaqueObject = z.looseObject({})
 export const opaqueObjects = z.array(opaqueObject)
-export const linkTo = (what: string) =>
+export const buildOptionalPathSchema = (what: string) =>
   href.nullable().describe(`The path of ${what}; null if the reader is not offered it.`)
 
 /**
@@ -64,8 +64,8 @@ export const linkTo = (what: string) =>
  */
 const listFields = {
   total: z.int().nullable().describe('The number of items on all pages; null where they are not counted.'),
-  previous: linkTo('the page before'),
-  first: linkTo('the first page'),
+  previous: buildOptionalPathSchema('the page before'),
+  first: buildOptionalPathSchema('the first page'),
   pages: z.boolean().describe('There are several pages.'),
   pager: opaqueObject.describe('The links to other pages.'),
   lead: text.describe('What is listed, in a sentence.'),
@@ -80,11 +80,11 @@ const listFields = {
   counts: opaqueObject
     .nullable()
     .describe('The counts that `countBy` asks for, each with the path of its rows; else null.'),
-  add: linkTo('the form for a new record'),
+  add: buildOptionalPathSchema('the form for a new record'),
 }
 
 /** The parameters of a list that can be sorted and counted. */
-export const arrangementQuery = {
+export const sortAndCountQueryParams = {
   sort: text.describe('A key of `arrangement.headings`. A minus sign before the key reverses the order.'),
   countBy: text.describe('One or two keys of `arrangement.headings`, separated by a comma.'),
 }
@@ -92,7 +92,7 @@ export const arrangementQuery = {
 export const pickListFields = (...names: (keyof typeof listFields)[]) =>
   Object.fromEntries(names.map((name) => [name, listFields[name]]))
 
-export const list = ({item, page}: ApiListDescription) =>
+export const buildListResponseSchema = ({item, page}: ApiListDescription) =>
   z.looseObject({
     title: text.describe('The heading of the page.'),
     items: z.array(z.looseObject(item)).describe('The records of this page. Days are Gregorian, YYYY-MM-DD.'),

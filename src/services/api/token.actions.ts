@@ -2,12 +2,12 @@ import {type Deps, type RecordedEvent, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, orNotFound} from '#lib'
 import {
   accountById,
-  accountsWithFirstFactor,
-  accountsWithResetAccess,
   isSecondFactorRequired,
   lacksRequiredFactor,
+  listAccountsNewlyUsingTwoFactor,
+  listAccountsWithAccessReset,
 } from '#services/accounts'
-import {mailLink, queueMail} from '#services/mail'
+import {buildAbsoluteMailUrl, queueMail} from '#services/mail'
 import type {TokenInput} from './token.fields.ts'
 import {listActiveTokenOwners, listActiveTokens} from './token.store.ts'
 import {apiTokens, maxTokensPerAccount, tokenPrefix, tokensPath} from './token.ts'
@@ -40,7 +40,7 @@ export async function createApiToken(tx: Tx, deps: Deps, accountId: string, inpu
     'made',
   )
   const t = translator(owner.lang)
-  const text = t('token.mail.text', {link: mailLink(deps, tokensPath)})
+  const text = t('token.mail.text', {link: buildAbsoluteMailUrl(deps, tokensPath)})
   await queueMail(tx, deps, {to: {accountId}, subject: t('token.mail.subject'), text})
   return {id, secret}
 }
@@ -71,8 +71,8 @@ async function revokeAccountTokens(tx: Tx, accountId: string, verb: 'ended' | 'e
  * second factor.
  */
 export async function revokeTokensOnAccessChange(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
-  for (const accountId of accountsWithResetAccess(events)) await revokeAccountTokens(tx, accountId, 'ended')
-  for (const accountId of accountsWithFirstFactor(events))
+  for (const accountId of listAccountsWithAccessReset(events)) await revokeAccountTokens(tx, accountId, 'ended')
+  for (const accountId of listAccountsNewlyUsingTwoFactor(events))
     if (await isSecondFactorRequired(tx.db, accountId, tx.today))
       await revokeAccountTokens(tx, accountId, 'ended-for-factor')
 }

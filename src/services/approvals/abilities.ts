@@ -12,7 +12,7 @@ declare module '#core' {
  * The permissions that a module grants on an approval request to everyone who may currently submit its record. A
  * request belongs to the office, not to the individual submitter.
  */
-export const proposerActions = ['read', 'recall', 'record'] as const
+export const approvalSubmitterPermissions = ['read', 'recall', 'record'] as const
 
 /** Approval requests that pass through the governor's front office. */
 const throughFrontOffice = {office: {$in: ['governor', 'deputy-governor']}}

@@ -3,8 +3,8 @@
 // been amended.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
-import {lockVisibleDecision, requestsToAmend, updateDecision} from './decision.store.ts'
-import {loadApprovalKind, readSignedDifferences} from './decision.ts'
+import {lockVisibleDecision, selectRequestsNeedingAmendment, updateDecision} from './decision.store.ts'
+import {loadApprovalKind, parseSignedDocumentDifferences} from './decision.ts'
 import {findRequestSourceChanges, findRequestTextDifferences, maxDifferences} from './differences.ts'
 import {maskRequestReason} from './remarks.ts'
 import {isSecretRequest} from './secret-request.ts'
@@ -16,7 +16,9 @@ import type {DecisionTable} from './tables.ts'
  * differences without headings.
  */
 const withoutHeadings = (differences: string | null | undefined): string =>
-  JSON.stringify(readSignedDifferences(differences ?? '[]'), (name, value) => (name === 'labelled' ? undefined : value))
+  JSON.stringify(parseSignedDocumentDifferences(differences ?? '[]'), (name, value) =>
+    name === 'labelled' ? undefined : value,
+  )
 
 /**
  * Compares a document that was signed on paper with the current data. Any differences are stored, and the approval
@@ -24,7 +26,7 @@ const withoutHeadings = (differences: string | null | undefined): string =>
  * @throws Refusal conflict if the record no longer exists, or the stored copy of the submitted text does not match its
  * hash
  */
-export async function recordSignedDifferences(
+export async function recordDifferencesFromSignedDocument(
   tx: Tx,
   deps: Deps,
   decision: DecisionTable,
@@ -47,7 +49,7 @@ export async function supersedeEarlierRequests(
   tx: Tx,
   {id, matter, subjectId}: Pick<DecisionTable, 'id' | 'matter' | 'subjectId'>,
 ): Promise<void> {
-  const earlier = requestsToAmend(tx.db).where(({and}) => and({matter, subjectId}))
+  const earlier = selectRequestsNeedingAmendment(tx.db).where(({and}) => and({matter, subjectId}))
   for (const decision of await earlier.selectAll().where('id', '<>', id).execute()) {
     await updateDecision(tx.db, decision, {toAmendSince: null})
     tx.record(buildDecisionEvent('amended', decision))

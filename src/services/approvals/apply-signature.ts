@@ -6,22 +6,26 @@ import {forbidden, invalidField} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import type {Day} from '#thai'
 import {isSameName} from '#thai'
-import {recordSignedDifferences, supersedeEarlierRequests} from './amendment.actions.ts'
+import {recordDifferencesFromSignedDocument, supersedeEarlierRequests} from './amendment.actions.ts'
 import type {ApprovalEndState} from './approval-request.ts'
 import type {SignatureInput} from './decision.fields.ts'
 import {dropPendingSteps, insertDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
-import {currentRound, isIssuedState, loadApprovalKind} from './decision.ts'
+import {isIssuedState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
 import {moveNumberToArchive} from './memorandum-number.ts'
 import {loadOfficeNames} from './office-names.ts'
 import {loadRemarkFilter} from './remarks.ts'
-import {formatOfficePosition, signatureLines} from './signature.ts'
-import {namesWithSnapshot} from './signed-snapshot.ts'
+import {buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
+import {addSigningSnapshotToNamesJson} from './signed-snapshot.ts'
 import type {AuthorisedApprover} from './signing-authority.ts'
 import {advanceToNextStep, buildDecisionEvent, buildDecisionStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
-export type RequestAtStep = {decision: DecisionTable; steps: DecisionStepTable[]; step: DecisionStepTable}
+export type ApprovalRequestWithCurrentStep = {
+  decision: DecisionTable
+  steps: DecisionStepTable[]
+  step: DecisionStepTable
+}
 /** The signer of a step. The signer may have no account, and their mandate may not be recorded in Mukda. */
 export type StepSigner = Pick<AuthorisedApprover, 'name' | 'capacity'> & {
   accountId: string | null
@@ -44,7 +48,7 @@ const endings: Partial<Record<StepOutcome, ApprovalEndState>> = {
 export async function applySignature(
   tx: Tx,
   deps: Deps,
-  {decision, steps, step}: RequestAtStep,
+  {decision, steps, step}: ApprovalRequestWithCurrentStep,
   input: SignatureInput,
   signing: SigningDetails,
 ) {
@@ -58,7 +62,7 @@ export async function applySignature(
   const {signer, signedOn, onPaper} = signing
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
   const names = await loadOfficeNames(deps, tx.db, decision.unitId)
-  const signature = signatureLines(signer.name, step.office, signer.mandate, names)
+  const signature = buildSignatureBlockLines(signer.name, step.office, signer.mandate, names)
   await updateDecisionStep(tx.db, step.id, {
     state: 'done',
     outcome,
@@ -91,7 +95,7 @@ export async function applySignature(
       throw invalidField('returnTo', 'decision.problem.nobodyThere')
     return
   }
-  await updateDecision(tx.db, decision, {names: await namesWithSnapshot(tx, deps, decision, onPaper)})
+  await updateDecision(tx.db, decision, {names: await addSigningSnapshotToNamesJson(tx, deps, decision, onPaper)})
   const office = ended === 'returned' ? null : step.office
   const how = {
     decisionId: decision.id,
@@ -103,14 +107,14 @@ export async function applySignature(
     letter: signing.letter,
   }
   if (isIssuedState(ended)) {
-    if (onPaper) await recordSignedDifferences(tx, deps, decision, signedOn)
+    if (onPaper) await recordDifferencesFromSignedDocument(tx, deps, decision, signedOn)
     await supersedeEarlierRequests(tx, decision)
   }
   await kind.ended(tx, decision.subjectId, how, deps)
   if (kind.printed && isIssuedState(ended))
     await archiveIssuedDocument(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
   await moveNumberToArchive(tx, deps, {...decision, state: ended})
-  await closeDecision(tx, decision, ended, signedOn)
+  await closeApprovalRequest(tx, decision, ended, signedOn)
 }
 
 /**
@@ -119,13 +123,14 @@ export async function applySignature(
  * @throws Refusal forbidden
  */
 function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: StepSigner): void {
-  const sides = currentRound(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
+  const sides = listLatestApprovalSteps(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
   const isSameSigner = ({signedBy, signedByName}: DecisionStepTable) =>
     signedBy && signer.accountId ? signedBy === signer.accountId : isSameName(signedByName ?? '', signer.name)
   if (sides.some(isSameSigner)) throw forbidden('decision.problem.bothSides')
 }
 
-const upcomingSteps = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
+const upcomingSteps = (steps: DecisionStepTable[]) =>
+  listLatestApprovalSteps(steps).filter(({state}) => state === 'coming')
 
 /**
  * Restarts the approval chain after a request is sent back. New approval steps are created, beginning with the approver
@@ -134,14 +139,19 @@ const upcomingSteps = (steps: DecisionStepTable[]) => currentRound(steps).filter
 async function restartSteps(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
   await dropPendingSteps(tx.db, decision.id)
   const round = Math.max(...steps.map((step) => step.round)) + 1
-  const again = currentRound(steps)
+  const again = listLatestApprovalSteps(steps)
     .filter(({place}) => place >= to)
     .map(({office, kind, place, proposedBy}) => buildDecisionStep(decision, {office, kind, place, round, proposedBy}))
   await insertDecisionSteps(tx.db, again)
   return again
 }
 
-export async function closeDecision(tx: Tx, decision: DecisionTable, state: DecisionTable['state'], closedOn: Day) {
+export async function closeApprovalRequest(
+  tx: Tx,
+  decision: DecisionTable,
+  state: DecisionTable['state'],
+  closedOn: Day,
+) {
   await dropPendingSteps(tx.db, decision.id)
   await updateDecision(tx.db, decision, {state, closedAt: tx.now, closedOn})
 }

@@ -7,13 +7,13 @@ import type {
   DocumentBody,
   DocumentCell,
   DocumentNote,
-  DocumentSheet,
   DocumentTemplate,
+  DocumentViewAndModel,
   RequireAuthor,
   Wording,
 } from '#services/documents'
 import type {DocumentInterests, RecordingContext} from '#services/from-paper'
-import {type Day, type Lang, typedBlocks} from '#thai'
+import {type Day, type Lang, parseTextIntoBlocks} from '#thai'
 import type {Fact} from '#web'
 
 export {type DocumentBlock, type DocumentBody, toBlockViews, toDocumentView} from '#services/documents'
@@ -30,7 +30,7 @@ export type ApprovalRequest = {
    */
   amount: number | null
   document: DocumentBody
-  /** The wording template that makes `document` editable before it is submitted. `shippedBody` returns both fields. */
+  /** The wording template that makes `document` editable before it is submitted. `buildBodyFromStandardWording` returns both fields. */
   wording?: Wording | undefined
   /** The action requested of the final approver. If omitted, the request asks for approval. */
   asks?: 'information' | 'orders'
@@ -49,7 +49,7 @@ export type ApprovalRequest = {
  * renaming does not count as a change to the document. `say(id, currentName)` returns the name stored at submission, or
  * else the current name. `usedNames` collects the returned names for storing.
  */
-export function createNameFreezer(frozen: ApprovalRequest['names'] = {}) {
+export function createSubmittedNameLookup(frozen: ApprovalRequest['names'] = {}) {
   const usedNames: Record<string, string> = {}
   const frozenName = (id: string, nameNow: string): string => {
     // Only one name is stored per id, so a unit that appears twice in a document has the same name in both places.
@@ -76,7 +76,7 @@ export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
  * The action requested of an approver. The final approver normally decides, but for a report either takes note
  * (`information`) or gives the proposed orders (`orders`).
  */
-export type RequestedAct = RouteStep['kind'] | NonNullable<ApprovalRequest['asks']>
+export type RequestedApproverAction = RouteStep['kind'] | NonNullable<ApprovalRequest['asks']>
 
 export type ApprovalEndState = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
 
@@ -232,7 +232,7 @@ export type ApprovalKind = {
     signature: string[],
     caller: Caller,
     deps: Deps,
-  ): Promise<DocumentSheet | DocumentSheet[] | null>
+  ): Promise<DocumentViewAndModel | DocumentViewAndModel[] | null>
   /** The link to an annex that is kept out of the request, or null if this reader may not open it. `label` is a message key. */
   separateAnnex?(ability: Ability, subjectId: string): {label: string; href: string} | null
   /**
@@ -269,7 +269,7 @@ export type ApprovalKind = {
 }
 
 /** Adds the number of an amendment to a document's title. The original has the number 0. */
-export const markAmendment = (title: string, number = '0'): string =>
+export const appendAmendmentNumberToTitle = (title: string, number = '0'): string =>
   number === '0' ? title : `${title} (ฉบับแก้ไข ครั้งที่ ${number})`
 
 export const headingBlock = (text: string): DocumentBlock => ({kind: 'heading', text})
@@ -284,7 +284,7 @@ export const linesToBlocks = (typed: string | null): DocumentBlock[] =>
 
 /** Converts entered text to document blocks that start with a bold label. Empty text gives no blocks. */
 export function labelledBlocks(label: string, typed: string | null): DocumentBlock[] {
-  const [first, ...rest] = typedBlocks(typed)
+  const [first, ...rest] = parseTextIntoBlocks(typed)
   if (!first) return []
   return first.kind === 'text'
     ? [{kind: 'labelled', label, text: first.text}, ...rest]

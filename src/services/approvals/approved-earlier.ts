@@ -4,18 +4,23 @@
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
 import {archiveIssuedDocument, findRegistryNumber, readSignatureLines} from '#services/documents'
-import {assertActNotInFuture, type PaperFacts, paperFields, requiredScansField} from '#services/from-paper'
+import {
+  assertActionDateNotInFuture,
+  type PaperDocumentDetails,
+  paperFields,
+  requiredScansField,
+} from '#services/from-paper'
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
 import {field} from '#web'
 import {supersedeEarlierRequests} from './amendment.actions.ts'
-import {closeDecision} from './apply-signature.ts'
+import {closeApprovalRequest} from './apply-signature.ts'
 import type {RouteTemplate} from './approval-request.ts'
 import {listDecisionSteps, listRecordDecisions, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {isIssuedState, loadApprovalKind} from './decision.ts'
 import {loadOfficeNames, withNameAsOf} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
-import {signatureLines} from './signature.ts'
+import {buildSignatureBlockLines} from './signature.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
 import {buildDecisionEvent} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -42,7 +47,7 @@ type EarlierSignature = {doneOn: Day; signer: string; signerPost?: string | null
  * An approval given on paper before the document was entered. `firstSide` is the first party's signature on a document
  * that two parties sign.
  */
-export type EarlierApproval = EarlierSignature & {firstSide?: EarlierSignature; paperNumber?: string | null}
+export type PriorPaperApproval = EarlierSignature & {firstSide?: EarlierSignature; paperNumber?: string | null}
 
 const outcomes = {
   signature: 'sign',
@@ -90,7 +95,7 @@ export async function findRouteForSigner(
  */
 async function buildSignature(tx: Tx, deps: Deps, step: DecisionStepTable, paperSignature: EarlierSignature) {
   const {capacity = 'holder', mandate = null} = (await findSignerByName(tx, deps, step, paperSignature)) ?? {}
-  const lines = signatureLines(
+  const lines = buildSignatureBlockLines(
     paperSignature.signer,
     step.office,
     mandate,
@@ -106,13 +111,13 @@ async function buildSignature(tx: Tx, deps: Deps, step: DecisionStepTable, paper
  * Marks all steps of a newly stored request as signed on paper, applies the decision to its record and closes the
  * request.
  */
-export async function recordEarlierApproval(
+export async function recordPriorPaperApproval(
   tx: Tx,
   deps: Deps,
   {decision, steps}: {decision: DecisionTable; steps: DecisionStepTable[]},
-  approval: EarlierApproval,
+  approval: PriorPaperApproval,
 ): Promise<void> {
-  assertActNotInFuture(tx, approval.doneOn)
+  assertActionDateNotInFuture(tx, approval.doneOn)
   const kind = await loadApprovalKind(deps.modules, decision.matter)
   for (const step of steps) {
     const isLast = step === steps.at(-1)
@@ -142,7 +147,7 @@ export async function recordEarlierApproval(
     await kind.ended(tx, decision.subjectId, ended, deps)
     if (kind.printed) await archiveIssuedDocument(tx, deps, kind.printed, decision.subjectId, {on})
     await registerApprovedOriginal(tx, deps, decision, {letter: approval.paperNumber ?? null})
-    await closeDecision(tx, decision, state, on)
+    await closeApprovalRequest(tx, decision, state, on)
   }
 }
 
@@ -153,7 +158,7 @@ type ApprovedRecord = {subject: string; subjectId: string; decisionId?: string |
  * Loads the request and final step of a record's approval that was recorded from paper.
  * @throws Refusal conflict if the record has been resubmitted since
  */
-export async function requireEarlierApproval(tx: Tx, {subject, subjectId, decisionId}: ApprovedRecord) {
+export async function requirePriorPaperApproval(tx: Tx, {subject, subjectId, decisionId}: ApprovedRecord) {
   const decision = (await listRecordDecisions(tx.db, subject, subjectId)).find(({id, state}) =>
     decisionId ? id === decisionId : state !== 'withdrawn',
   )
@@ -168,13 +173,13 @@ export async function requireEarlierApproval(tx: Tx, {subject, subjectId, decisi
  * first, because this archives a new edition of its document.
  * @throws Refusal conflict
  */
-export async function correctEarlierApproval(
+export async function correctPriorPaperApproval(
   tx: Tx,
   deps: Deps,
   record: ApprovedRecord & {paperNumber?: string | null},
-  facts: Pick<PaperFacts, 'doneOn' | 'signer'> & {paperNumber?: string | null},
+  facts: Pick<PaperDocumentDetails, 'doneOn' | 'signer'> & {paperNumber?: string | null},
 ): Promise<void> {
-  const {decision, step} = await requireEarlierApproval(tx, record)
+  const {decision, step} = await requirePriorPaperApproval(tx, record)
   const {doneOn: on} = facts
   const signer = facts.signer ?? step.signedByName ?? ''
   const lines = readSignatureLines(step.signature ?? '[]')
@@ -213,8 +218,8 @@ export async function archiveCorrectedApproval(
  * Withdraws an approval that was recorded from paper by mistake. The calling module must reset its own record.
  * @throws Refusal conflict
  */
-export async function withdrawEarlierApproval(tx: Tx, record: ApprovedRecord, reason: string): Promise<void> {
-  const {decision} = await requireEarlierApproval(tx, record)
+export async function withdrawPriorPaperApproval(tx: Tx, record: ApprovedRecord, reason: string): Promise<void> {
+  const {decision} = await requirePriorPaperApproval(tx, record)
   await updateDecision(tx.db, decision, {state: 'withdrawn'})
   tx.record({...buildDecisionEvent('withdrawn', decision), reason})
 }

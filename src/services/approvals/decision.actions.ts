@@ -2,9 +2,9 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {hasDeparted} from '#services/accounts'
 import type {Day} from '#thai'
-import {applySignature, closeDecision} from './apply-signature.ts'
+import {applySignature, closeApprovalRequest} from './apply-signature.ts'
 import type {ApprovalRouting} from './approval-request.ts'
-import {type EarlierApproval, findRouteForSigner, recordEarlierApproval} from './approved-earlier.ts'
+import {findRouteForSigner, type PriorPaperApproval, recordPriorPaperApproval} from './approved-earlier.ts'
 import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {
   findOpenDecision,
@@ -14,14 +14,14 @@ import {
   listRecordDecisions,
   lockDecision,
   lockVisibleDecision,
-  saveDecisionReading,
+  saveRequestReadTime,
   updateDecision,
 } from './decision.store.ts'
-import {currentRound, currentStep, decisionPath, hashRequestContent, loadApprovalKind} from './decision.ts'
+import {currentStep, decisionPath, hashRequestContent, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
 import {loadDocumentHeadNames, loadNamesAsOf, loadOfficeNames, loadProposerPostAndUnit} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
-import {assertProposableOn, resolveProposalDate} from './proposal-day.ts'
+import {assertValidSubmissionDate, resolveProposalDate} from './proposal-day.ts'
 import {maskRequestReason} from './remarks.ts'
 import {buildApprovalRequest} from './request-wording.ts'
 import {formatOfficePosition} from './signature.ts'
@@ -38,7 +38,7 @@ type Proposal = ApprovalRouting & {
   subjectId: string
   /** The form's field for the date, if its name is not `proposedOn`. */
   dateField?: string
-  earlier?: EarlierApproval | undefined
+  earlier?: PriorPaperApproval | undefined
 }
 
 /**
@@ -57,7 +57,7 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
   const isRenamed = names && Object.keys(names).some((id) => names[id] !== asToday.names?.[id])
   const drawn = isRenamed ? orNotFound(await buildApprovalRequest(tx.db, kind, subjectId, {names})) : asToday
   if (await findOpenDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
-  if (!earlier) await assertProposableOn(tx, kind, subjectId, proposedOn, proposal.dateField)
+  if (!earlier) await assertValidSubmissionDate(tx, kind, subjectId, proposedOn, proposal.dateField)
   if (!earlier && kind.outdated) assertNoDifferences(await kind.outdated(deps, tx.db, subjectId))
   const chosen = route ?? (earlier && (await findRouteForSigner(tx, deps, kind.routes, {...drawn, matter}, earlier)))
   const template = kind.routes.find(({id}) => id === (chosen ?? kind.routes[0].id))
@@ -104,7 +104,7 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
     ...buildDecisionEvent('proposed', decision),
     after: {title: decision.title, contentHash: decision.contentHash},
   })
-  if (earlier) await recordEarlierApproval(tx, deps, {decision, steps}, earlier)
+  if (earlier) await recordPriorPaperApproval(tx, deps, {decision, steps}, earlier)
   else {
     await assertDecidable(tx, deps, steps, proposedOn)
     await advanceToNextStep(tx, deps, steps, proposedOn)
@@ -173,7 +173,7 @@ export async function recallRequest(
   const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (decision.state !== 'open' || decision.version !== version) throw conflict('decision.problem.movedOn')
-  await closeDecision(tx, decision, 'recalled', tx.today)
+  await closeApprovalRequest(tx, decision, 'recalled', tx.today)
   const reason = await maskRequestReason(tx, deps, decision, typed)
   tx.record({...buildDecisionEvent('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
@@ -196,14 +196,14 @@ export async function withdrawRequest(tx: Tx, subject: string, subjectId: string
   const open = await findOpenDecision(tx.db, subject, subjectId)
   const decision = open && (await lockDecision(tx.db, open.id))
   if (decision?.state !== 'open') return withdrawReturnedRequest(tx, subject, subjectId)
-  await closeDecision(tx, decision, 'recalled', tx.today)
+  await closeApprovalRequest(tx, decision, 'recalled', tx.today)
   tx.record(buildDecisionEvent('recalled', decision))
 }
 
 /** Records that the user has opened the request, which is required before they can sign it in a batch. */
 export async function markRequestRead(tx: Tx, decision: DecisionTable): Promise<void> {
   if (tx.actor.accountId === null) return
-  await saveDecisionReading(tx.db, decision.id, tx.actor.accountId, tx.now)
+  await saveRequestReadTime(tx.db, decision.id, tx.actor.accountId, tx.now)
   tx.record(buildDecisionEvent('read', decision))
 }
 
@@ -227,10 +227,10 @@ export async function replaceOutdatedRequest(
   const {matter, subjectId, note} = decision
   const kind = await loadApprovalKind(deps.modules, matter)
   const path = (steps: readonly {office: string}[]) => steps.map(({office}) => office).join()
-  const taken = currentRound(await listDecisionSteps(tx.db, id))
+  const taken = listLatestApprovalSteps(await listDecisionSteps(tx.db, id))
   await assertAuthorCannotSign(tx, deps, decision, taken)
   const input = {route: kind.routes.find(({steps}) => path(steps) === path(taken))?.id ?? null, note}
-  if (state === 'open') await closeDecision(tx, decision, 'recalled', tx.today)
+  if (state === 'open') await closeApprovalRequest(tx, decision, 'recalled', tx.today)
   else await updateDecision(tx.db, decision, {toAmendSince: null})
   tx.record(buildDecisionEvent('replaced', decision))
   try {

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {DocumentNote} from '#services/documents'
 import type {SignerNotes} from '#services/from-paper'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {lineMessagePath} from '#services/notifications'
 import {bangkokDay, type Day, daysBetween} from '#thai'
 import {buildFormWidgets, callout, type FormState, formModel, type Panel, pageHead} from '#web'
@@ -12,10 +12,10 @@ import {toBlockViews, toDocumentView} from './approval-request.ts'
 import {signatureFields} from './decision.fields.ts'
 import type {VisibleDecision} from './decision.store.ts'
 import {
-  currentRound,
   currentStep,
   decisionPath,
   decisionsPath,
+  listLatestApprovalSteps,
   listStepOutcomes,
   parseDecisionContent,
 } from './decision.ts'
@@ -39,7 +39,7 @@ const stateTones: Record<DecisionTable['state'], Tone> = {
   withdrawn: 'neutral',
 }
 
-export const outcomeTones: Record<StepOutcome, Tone> = {
+export const approvalOutcomeBadgeTones: Record<StepOutcome, Tone> = {
   agree: 'good',
   sign: 'good',
   approve: 'good',
@@ -115,7 +115,7 @@ function stepItems({steps, able, readable, noteOn}: Route, today: Day, t: Transl
 }
 
 function buildStepBadge(step: DecisionStepTable, t: Translate) {
-  if (step.outcome) return {tone: outcomeTones[step.outcome], label: t(`decision.outcome.${step.outcome}`)}
+  if (step.outcome) return {tone: approvalOutcomeBadgeTones[step.outcome], label: t(`decision.outcome.${step.outcome}`)}
   const tone: Tone = step.state === 'current' ? 'attention' : 'neutral'
   return {tone, label: t(`decision.step.${step.state}`)}
 }
@@ -131,7 +131,7 @@ function describeWait({sinceOn}: DecisionStepTable, able: readonly EligibleSigne
 /** Lists the options for returning a request: the submitter, and each earlier office that has signed. */
 const listReturnOptions = (steps: readonly DecisionStepTable[], place: number, t: Translate) => [
   {value: proposer, label: t('decision.proposer'), help: t('decision.follows.toProposer')},
-  ...currentRound(steps)
+  ...listLatestApprovalSteps(steps)
     .filter((step) => step.place < place && step.state === 'done')
     .map((step) => ({
       value: String(step.place),
@@ -147,7 +147,7 @@ export const defaultSignatureValues = {returnTo: proposer}
 
 /** Lists the outcomes available at a step as form options, each with help text that explains its effect. */
 function listOutcomeOptions(step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) {
-  const above = currentRound(steps).find(({place}) => place > step.place)
+  const above = listLatestApprovalSteps(steps).find(({place}) => place > step.place)
   const next = above ? t(`decision.office.${above.office}`) : ''
   return listStepOutcomes(step.kind).map((value) => ({
     value,
@@ -242,7 +242,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     print: decision.readable ? `${path}/print` : null,
     files: read.files,
     panels: read.panels,
-    ...historyModel(read.history),
+    ...toHistoryViewModel(read.history),
   }
 }
 

@@ -164,7 +164,8 @@ export const unarchivedApprovalsQuery =
       .limit(limit)
       .execute()
 
-export const requestsToAmend = (db: Reader) => db.selectFrom('decision').where('toAmendSince', '>', '1900-01-01')
+export const selectRequestsNeedingAmendment = (db: Reader) =>
+  db.selectFrom('decision').where('toAmendSince', '>', '1900-01-01')
 
 export const insertDecision = (db: Writer, row: DecisionTable) => db.insertInto('decision').values(row).execute()
 export const insertDecisionSteps = (db: Writer, rows: DecisionStepTable[]) =>
@@ -177,7 +178,11 @@ export const updateDecisionStep = (db: Writer, id: string, changes: Partial<Deci
   db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
 
 /** Whether the request's record is among the ids that the subquery `subjectIds` selects. */
-export async function isDecisionAboutAny(db: Reader, id: string, subjectIds: Expression<unknown>): Promise<boolean> {
+export async function isRequestForAnyOfRecords(
+  db: Reader,
+  id: string,
+  subjectIds: Expression<unknown>,
+): Promise<boolean> {
   const row = await db
     .selectFrom('decision')
     .select('id')
@@ -208,7 +213,7 @@ export async function findOpenAccountIdByOfficial(db: Reader, officialId: string
   return (await open.executeTakeFirst())?.id ?? null
 }
 
-export const saveDecisionReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
+export const saveRequestReadTime = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
 
 /** Returns the ids of the given requests that the account has opened since they reached their current step. */

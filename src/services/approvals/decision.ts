@@ -5,7 +5,13 @@ import {z} from 'zod'
 import type {Module} from '#core'
 import {frozenJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
-import type {ApprovalKind, ApprovalRequest, DocumentBlock, DocumentBody, RequestedAct} from './approval-request.ts'
+import type {
+  ApprovalKind,
+  ApprovalRequest,
+  DocumentBlock,
+  DocumentBody,
+  RequestedApproverAction,
+} from './approval-request.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
@@ -24,10 +30,10 @@ const outcomes = {
   decision: ['approve', 'reject', 'return'],
   information: ['note', 'return'],
   orders: ['order', 'note', 'return'],
-} as const satisfies Record<RequestedAct, readonly StepOutcome[]>
+} as const satisfies Record<RequestedApproverAction, readonly StepOutcome[]>
 
 /** Lists the possible outcomes of a type of step. The first is the favourable outcome. */
-export const listStepOutcomes = (kind: RequestedAct) => outcomes[kind]
+export const listStepOutcomes = (kind: RequestedApproverAction) => outcomes[kind]
 
 export const allStepOutcomes = [
   ...outcomes.opinion,
@@ -100,7 +106,7 @@ export const isIssuedState = (state: DecisionTable['state']): boolean =>
 export const issuedDecisionStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the request was proposed. */
-export const parseFrozenNames = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
+export const parseNamesAtSubmission = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
   names === null ? undefined : readFrozenNames(names)
 
 /** The step at which a request waits, if it is still open. */
@@ -111,7 +117,9 @@ export const currentStep = (steps: readonly DecisionStepTable[]): DecisionStepTa
  * Returns the effective steps of a route, in order. An office that reviewed the request in several rounds appears only
  * with its latest step.
  */
-export function currentRound<S extends Pick<DecisionStepTable, 'place' | 'round'>>(steps: readonly S[]): S[] {
+export function listLatestApprovalSteps<S extends Pick<DecisionStepTable, 'place' | 'round'>>(
+  steps: readonly S[],
+): S[] {
   const latest = new Map<number, S>()
   for (const step of steps) {
     const known = latest.get(step.place)
@@ -130,7 +138,7 @@ export const readFrozenNames = frozenJsonReader('frozen names', z.record(z.strin
  * Parses the stored list of differences between a document signed on paper and Mukda's data at the time when the
  * signature was entered.
  */
-export const readSignedDifferences = frozenJsonReader(
+export const parseSignedDocumentDifferences = frozenJsonReader(
   'signed differences',
   z.array(z.object({key: z.string(), values: z.record(z.string(), z.union([z.string(), z.number()])).optional()})),
 )

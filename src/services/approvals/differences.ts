@@ -1,7 +1,7 @@
 // Compares a frozen approval request with the current records. Submitting, signing and issuing all use these checks.
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {conflict, type Message} from '#lib'
-import {linesOfBlock} from '#services/documents'
+import {blockToPlainLines} from '#services/documents'
 import {confirmButton} from '#web'
 import type {DocumentBlock, DocumentBody} from './approval-request.ts'
 import type {VisibleDecision} from './decision.store.ts'
@@ -10,7 +10,7 @@ import {
   hashRequestContent,
   loadApprovalKinds,
   parseDecisionContent,
-  parseFrozenNames,
+  parseNamesAtSubmission,
 } from './decision.ts'
 import {buildApprovalRequest} from './request-wording.ts'
 import {loadRedactedContent} from './secret-request.ts'
@@ -19,7 +19,7 @@ import type {DecisionTable} from './tables.ts'
 type TitledDocument = DocumentBody & {title?: string}
 
 const collectLines = ({title = '', opening, blocks, attached = [], closing}: TitledDocument) =>
-  new Set([title, opening, ...[...blocks, ...attached].flatMap(linesOfBlock), closing])
+  new Set([title, opening, ...[...blocks, ...attached].flatMap(blockToPlainLines), closing])
 
 /** Returns the rows of a table with the column heading before each cell that is not empty. */
 function labelledRows(block: DocumentBlock): string[] {
@@ -41,7 +41,7 @@ function quotedLines(
 ) {
   const labelledByText = new Map(
     [...blocks, ...attached].flatMap((block) => {
-      const texts = linesOfBlock(block)
+      const texts = blockToPlainLines(block)
       return labelledRows(block).map((row, at) => [texts[at], row] as const)
     }),
   )
@@ -76,7 +76,7 @@ export function diffDocumentLines(frozen: TitledDocument, now: TitledDocument): 
  */
 export function findMissingLines(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
   const unspaced = (text: string) => text.replace(/\s/g, '')
-  const whole = unspaced(frozen.blocks.flatMap(linesOfBlock).join(''))
+  const whole = unspaced(frozen.blocks.flatMap(blockToPlainLines).join(''))
   const tables = frozen.blocks.filter((block) => block.kind === 'table')
   const frozenRows = tables.flatMap(({head, rows}) => [head, ...rows])
   // Earlier releases split tab-aligned text into different columns, so such rows are also compared with their cells
@@ -86,7 +86,7 @@ export function findMissingLines(frozen: DocumentBody, parts: DocumentBlock[]): 
       (row) => row.length !== cells.length && unspaced(row.map(({text}) => text).join('')) === unspaced(cells.join('')),
     )
   const missing = parts
-    .flatMap(linesOfBlock)
+    .flatMap(blockToPlainLines)
     .filter((text) => !whole.includes(unspaced(text)) && !wasInOtherColumns(text.split(' · ')))
   return quotedLines('decision.difference.inRecords', missing, {blocks: parts})
 }
@@ -104,7 +104,7 @@ export async function findRequestTextDifferences(
   const now =
     kind &&
     (await buildApprovalRequest(db, kind, decision.subjectId, {
-      names: parseFrozenNames(decision) ?? {},
+      names: parseNamesAtSubmission(decision) ?? {},
       requestId: decision.id,
     }))
   const frozen = {...decision, document: parseDecisionContent(decision)}
@@ -125,7 +125,7 @@ export async function findRequestSourceChanges(
     kind?.drifted?.(
       deps,
       db,
-      {...decision, document: parseDecisionContent(decision), names: parseFrozenNames(decision)},
+      {...decision, document: parseDecisionContent(decision), names: parseNamesAtSubmission(decision)},
       on,
     ) ?? []
   )

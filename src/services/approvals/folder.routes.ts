@@ -4,7 +4,7 @@ import {approverOffices, type Deps, type Tx} from '#core'
 import {idPattern, invalid, type Problem, Refusal} from '#lib'
 import {showCombinedDocuments} from '#services/documents'
 import {type Ctx, field, formGroup, type Input, type Routes, redirectAfterChange, rowField, translatorFor} from '#web'
-import {optionalTickedValues, problemAt} from '#web/fields'
+import {buildFieldError, optionalTickedValues} from '#web/fields'
 import type {VisibleDecision} from './decision.page.ts'
 import {decisionById, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
 import {listStepOutcomes, maxRequestsInFolder, signatureFolderPath} from './decision.ts'
@@ -80,7 +80,7 @@ export function signatureFolderRoutes(router: Routes, deps: Deps): void {
       sections: offices.map(({key, post}) => buildSignatureSection(form, post, (part) => rowField(part, key))),
       last: pickFormFields(form, 'scan'),
     }),
-    check: ({papers = []}) => (papers.length === 0 ? [problemAt('papers', 'decision.folder.none')] : []),
+    check: ({papers = []}) => (papers.length === 0 ? [buildFieldError('papers', 'decision.folder.none')] : []),
     run: (tx, {papers}, input) => recordFolder(tx, deps, papers, input),
     flash: (values) => ({key: values.toAmend > 0 ? 'decision.folder.saidToAmend' : 'decision.folder.said', values}),
   })
@@ -143,7 +143,7 @@ async function folderDifferences(ctx: Ctx, deps: Deps, papers: FolderRequest[]) 
  */
 async function recordFolder(tx: Tx, deps: Deps, papers: FolderRequest[], input: Input<typeof fields>) {
   const ticked = papers.filter(({decision}) => input.papers.includes(checkboxValue(decision)))
-  if (ticked.length < new Set(input.papers).size) throw invalid([problemAt('papers', 'decision.folder.movedOn')])
+  if (ticked.length < new Set(input.papers).size) throw invalid([buildFieldError('papers', 'decision.folder.movedOn')])
   const fieldOf = (part: string, step: DecisionStepTable) => rowField(part, signerGroupKey(step))
   const problems = new Map<string, Problem>()
   const failed: string[] = []
@@ -159,7 +159,7 @@ async function recordFolder(tx: Tx, deps: Deps, papers: FolderRequest[], input: 
     }
     try {
       if (pens.size === 0)
-        throw invalid([problemAt(fieldOf('signedOn', (stops[0] as RecordableStep).step), 'form.required')])
+        throw invalid([buildFieldError(fieldOf('signedOn', (stops[0] as RecordableStep).step), 'form.required')])
       await recordPaperSignatures(tx, deps, decision.id, {
         version: decision.version,
         pens,

@@ -3,8 +3,8 @@
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {buildPager, pageHead, withQuery} from '#web'
-import type {RequestedAct} from './approval-request.ts'
-import {decisionStateBadge, outcomeTones, signerChangesBadge} from './decision.page.ts'
+import type {RequestedApproverAction} from './approval-request.ts'
+import {approvalOutcomeBadgeTones, decisionStateBadge, signerChangesBadge} from './decision.page.ts'
 import {decisionPath, decisionsPath, type loadApprovalKinds, signatureFolderPath} from './decision.ts'
 import {inboxPageSize} from './inbox.store.ts'
 import type {DecisionTable, StepOutcome} from './tables.ts'
@@ -17,7 +17,7 @@ export const inboxListPath = (name: InboxListName): string =>
 
 export type InboxRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' | 'proposedByName' | 'proposedOn'> & {
   office: string | null
-  kind: RequestedAct | null
+  kind: RequestedApproverAction | null
   sinceOn: string | null
   names?: string | null
   stepId?: string
@@ -112,6 +112,6 @@ function buildRowBadge({kind, outcome, state, names = null}: InboxRow, list: Inb
   if (list === 'waiting' && kind) return {tone: 'attention', label: t(`decision.kind.${kind}`)}
   const changed = signerChangesBadge({state, names}, t)
   if (changed && (!outcome || outcome === 'approve')) return changed
-  if (outcome) return {tone: outcomeTones[outcome], label: t(`decision.outcome.${outcome}`)}
+  if (outcome) return {tone: approvalOutcomeBadgeTones[outcome], label: t(`decision.outcome.${outcome}`)}
   return decisionStateBadge(state, t)
 }

@@ -13,7 +13,7 @@ import {
   visible,
   withoutIndex,
 } from '#core'
-import {requestsToAmend} from './decision.store.ts'
+import {selectRequestsNeedingAmendment} from './decision.store.ts'
 import {ownRequestsCondition} from './own-requests.store.ts'
 import type {DecisionStepTable} from './tables.ts'
 
@@ -202,7 +202,7 @@ export async function countUnresolvedRequests(
   return {open: inState('open'), returned: inState('returned')}
 }
 
-const subjectsToAmend = cachedQuery((db: Reader, _: object) => requestsToAmend(db).select('subject'))
+const subjectsToAmend = cachedQuery((db: Reader, _: object) => selectRequestsNeedingAmendment(db).select('subject'))
 
 /**
  * Lists the requests of the user's office that need an amendment, because they differed from the records when signed.
@@ -210,7 +210,7 @@ const subjectsToAmend = cachedQuery((db: Reader, _: object) => requestsToAmend(d
 export async function listOwnRequestsToAmend(db: Reader, ability: Ability) {
   const subjects = (await subjectsToAmend(db, {})).map(({subject}) => subject)
   if (subjects.length === 0) return []
-  return requestsToAmend(db)
+  return selectRequestsNeedingAmendment(db)
     .select(['id', 'matter', 'subjectId', 'title', 'toAmendSince'])
     .where(withoutIndex(ownRequestsCondition(db, ability, subjects)))
     .execute()

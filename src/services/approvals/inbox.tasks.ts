@@ -2,7 +2,7 @@
 import {type Ability, canSome, type Deps} from '#core'
 import type {Message} from '#lib'
 import {literalMessage, maxBriefingLines} from '#services/briefing'
-import {countTask, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks, type Task} from '#services/tasks'
 import {decisionPath, decisionsPath, loadApprovalKinds} from './decision.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {
@@ -67,7 +67,7 @@ export const inboxTasks: ReadTasks = async (deps, {ability, actor}) => {
     countUnresolvedRequests(db, {actor, ability}, secrets),
   ])
   const task = (name: string, count: number, href: string, more: Partial<Task>): Task[] =>
-    countTask(`decision.tile.${name}`, Number(count), href, more)
+    buildSummaryTask(`decision.tile.${name}`, Number(count), href, more)
   const about = (name: string) => ({key: `decision.tile.${name}About`})
   const news = ({latest, latestSecret, items = []}: Inbox) => ({latest, unlisted: latest === latestSecret, items})
   return [

@@ -8,24 +8,24 @@ import {inboxListPath} from './inbox.page.ts'
 import {amendmentTasks, inboxTasks} from './inbox.tasks.ts'
 import {canRecordAnyPaper} from './paper-list.ts'
 import {records} from './records.ts'
-import {editableRequests} from './request-wording.ts'
-import {signedScans} from './signed-original.ts'
+import {listEditableRequestDocuments} from './request-wording.ts'
+import {listSignedScanUrls} from './signed-original.ts'
 
-export {proposerActions} from './abilities.ts'
-export {recordSignedDifferences, supersedeEarlierRequests} from './amendment.actions.ts'
+export {approvalSubmitterPermissions} from './abilities.ts'
+export {recordDifferencesFromSignedDocument, supersedeEarlierRequests} from './amendment.actions.ts'
 export {
   type ApprovalKind,
   type ApprovalRequest,
   type ApprovalResult,
   type ApprovalRouting,
-  createNameFreezer,
+  appendAmendmentNumberToTitle,
+  createSubmittedNameLookup,
   type DocumentBlock,
   type DocumentBody,
   documentCell,
   headingBlock,
   labelledBlocks,
   linesToBlocks,
-  markAmendment,
   numericCell,
   type RouteTemplate,
   textBlock,
@@ -33,9 +33,9 @@ export {
   toDocumentView,
 } from './approval-request.ts'
 export {
-  correctEarlierApproval,
+  correctPriorPaperApproval,
   paperApprovalFields,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from './approved-earlier.ts'
 export {
   replaceOutdatedRequest,
@@ -60,7 +60,7 @@ export {
   isIssuedState,
   loadApprovalKinds,
   parseDecisionContent,
-  parseFrozenNames,
+  parseNamesAtSubmission,
 } from './decision.ts'
 export {
   assertNoDifferences,
@@ -70,29 +70,29 @@ export {
   listRequestDifferences,
 } from './differences.ts'
 export {buildSignatureBriefing} from './inbox.briefing.ts'
-export {delegatedSignature, letterSignature, signerPostLines} from './letter-signature.ts'
+export {findDelegatedLetterSignature, findSignerTitleLines, loadLetterSignatureBlock} from './letter-signature.ts'
 export {toDocumentBlocks} from './live-blocks.ts'
 export {
-  buildOfficeAuthority,
-  createApprovalAuthority,
-  dutyReliefStake,
-  loadUnitHeadAuthority,
-  planAmendmentStake,
+  assessDutyWaiverConflictOfInterest,
+  assessPlanApprovalConflictOfInterest,
+  buildSigningPolicyForOffices,
+  createApprovalSigningPolicyLoader,
+  loadUnitHeadSigningPolicy,
 } from './office-authority.ts'
 export {loadLetterhead, loadOfficeNames} from './office-names.ts'
 export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
-export {authoredRequestsCondition, isRequestFor} from './own-requests.store.ts'
-export {definePaperForm} from './paper-list.ts'
+export {authoredRequestsCondition, requestRecordInCondition} from './own-requests.store.ts'
+export {definePaperEntryFormLink} from './paper-list.ts'
 export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './paper-signers.ts'
 export {buildMemorandumModel} from './print.page.ts'
 export {resolveProposalDate} from './proposal-day.ts'
 export {buildProposalForm, proposedOnField} from './proposal-form.ts'
 export {buildApprovalRequest, requestDocumentName} from './request-wording.ts'
-export {findRequestForm, findSignatureCorrection, findSignatureForm} from './resolving-forms.ts'
-export {formatOfficePosition, formatSignerNameLine, type OfficeNames, signatureLines} from './signature.ts'
+export {findFormToCorrectSignature, findRequestForm, findSignatureForm} from './resolving-forms.ts'
+export {buildSignatureBlockLines, formatOfficePosition, formatSignerNameLine, type OfficeNames} from './signature.ts'
 export {correctSignedDay, findPaperApprovalStep} from './signed-day.actions.ts'
 export {listPartySignatures, type PartySignature} from './signed-sides.ts'
-export {repeatPaperApproval, withdrawPaperApproval} from './signer-changes.actions.ts'
+export {copyPaperApprovalToNewRequest, withdrawPaperApproval} from './signer-changes.actions.ts'
 export {
   type DocumentSigner,
   findOfficeHolderName,
@@ -111,7 +111,7 @@ export {
   validateAmendmentDay,
   validateAmendmentReason,
   type YearlyProposal,
-  yearlyDocumentRoutes,
+  yearlyDocumentApprovalRoutes,
 } from './yearly-document.ts'
 
 export const approvals: Module = {
@@ -119,10 +119,10 @@ export const approvals: Module = {
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,
   records,
-  editableDocuments: editableRequests,
-  signedScans,
+  editableDocuments: listEditableRequestDocuments,
+  signedScans: listSignedScanUrls,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
-  paperActs: {'request-signed': async () => (await import('./paper-signature.ts')).requestSignedAct},
+  paperActs: {'request-signed': async () => (await import('./paper-signature.ts')).requestSignedOnPaperHandler},
   tasks: [
     {concerns: allUsersAudience, read: inboxTasks},
     {concerns: allUsersAudience, read: amendmentTasks},

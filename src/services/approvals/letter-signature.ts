@@ -4,7 +4,7 @@ import {findHistoricalActor} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
 import {loadOfficeNames, withNameAsOf} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
-import {blankNameLine, formatOfficePosition, signatureLines} from './signature.ts'
+import {blankNameLine, buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
 import {pickLikelySigner} from './signers.ts'
 
 /**
@@ -22,7 +22,7 @@ const listLetterSigners = (deps: SignerDeps, db: Reader, office: Office, {unitId
  * Finds a person in the position `office` to whom the governor has delegated the signing of this letter. Returns that
  * person's name and signature block, or null.
  */
-export async function delegatedSignature(deps: Deps, db: Reader, office: Office, letter: Letter) {
+export async function findDelegatedLetterSignature(deps: Deps, db: Reader, office: Office, letter: Letter) {
   const {unitId, day, matter = ''} = letter
   for (const holder of await listLetterSigners(deps, db, office, letter)) {
     const actor = holder.accountId ? await findHistoricalActor(db, holder.accountId, day) : null
@@ -33,34 +33,40 @@ export async function delegatedSignature(deps: Deps, db: Reader, office: Office,
     const {name} = await withNameAsOf(deps, db, holder, day)
     return {
       signerName: name,
-      signature: signatureLines(name, 'governor', mandate, await loadOfficeNames(deps, db, unitId)),
+      signature: buildSignatureBlockLines(name, 'governor', mandate, await loadOfficeNames(deps, db, unitId)),
     }
   }
   return null
 }
 
 /** Returns the signer's name, if it is known, and the lines under the signature. */
-export async function letterSignature(deps: Deps, db: Reader, letter: Letter) {
-  const delegated = await delegatedSignature(deps, db, 'head-of-office', letter)
+export async function loadLetterSignatureBlock(deps: Deps, db: Reader, letter: Letter) {
+  const delegated = await findDelegatedLetterSignature(deps, db, 'head-of-office', letter)
   if (delegated) return delegated
   const names = await loadOfficeNames(deps, db, letter.unitId)
   const signer = pickLikelySigner(await listLetterSigners(deps, db, 'governor', letter))
   if (!signer) return {signerName: null, signature: [blankNameLine, formatOfficePosition('governor', names)]}
   const {name} = await withNameAsOf(deps, db, signer, letter.day)
-  return {signerName: name, signature: signatureLines(name, 'governor', signer.mandate, names)}
+  return {signerName: name, signature: buildSignatureBlockLines(name, 'governor', signer.mandate, names)}
 }
 
 /**
  * Returns the job title to print under a signature for which only the signer's name was stored. The name is looked up
  * among the holders of the positions in `offices`. The result is empty if there is no match.
  */
-export async function signerPostLines(deps: SignerDeps, db: Reader, name: string, offices: Office[], letter: Letter) {
+export async function findSignerTitleLines(
+  deps: SignerDeps,
+  db: Reader,
+  name: string,
+  offices: Office[],
+  letter: Letter,
+) {
   for (const office of new Set(offices))
     for (const holder of await listLetterSigners(deps, db, office, letter)) {
       if (!isSameName(holder.name, name) && !isSameName((await withNameAsOf(deps, db, holder, letter.day)).name, name))
         continue
       const names = await loadOfficeNames(deps, db, letter.unitId, letter.day)
-      return signatureLines(name, office, holder.mandate, names).slice(1)
+      return buildSignatureBlockLines(name, office, holder.mandate, names).slice(1)
     }
   return []
 }

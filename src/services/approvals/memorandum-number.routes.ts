@@ -1,9 +1,9 @@
 // The form in which the submitting office records the registry number of its memorandum.
 import type {Deps} from '#core'
 import {forbidden} from '#lib'
-import {duplicateNumberQuestions} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions} from '#services/documents'
 import {type Ctx, field} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {decisionPath} from './decision.ts'
 import {readMemorandumNumber, recordMemorandumNumber} from './memorandum-number.ts'
 import {loadMemorandumRequest, type RequestForms} from './request-forms.ts'
@@ -25,10 +25,10 @@ export function memorandumNumberRoutes(form: RequestForms, deps: Deps): void {
     version: ({stored}) => stored.version,
     check(input, {stored}) {
       const required = stored.letter ? 'reason' : 'letter'
-      return input[required] === null ? [problemAt(required, 'form.required')] : []
+      return input[required] === null ? [buildFieldError(required, 'form.required')] : []
     },
     questions: ({decision, stored}, {letter}) =>
-      duplicateNumberQuestions(deps.db, letter, decision.proposedOn, stored.document),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, decision.proposedOn, stored.document),
     run: (tx, {decision}, input, {version}) => recordMemorandumNumber(tx, deps, decision.id, {...input, version}),
   })
 }

@@ -3,11 +3,11 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {
-  archivedMemorandumId,
   deleteOriginal,
+  findArchivedMemorandumId,
   findSignedOriginal,
   saveSignedOriginal,
-  unarchivedKind,
+  unarchivedDocumentType,
 } from '#services/documents'
 import {listRecordDecisions, lockVisibleDecision} from './decision.store.ts'
 import {isIssuedState, loadApprovalKinds} from './decision.ts'
@@ -19,13 +19,13 @@ import type {DecisionTable} from './tables.ts'
  * check.
  */
 async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject, subjectId, state}: DecisionTable) {
-  const request = {ownerId: id, document: {kind: unarchivedKind, subjectId: id}}
+  const request = {ownerId: id, document: {kind: unarchivedDocumentType, subjectId: id}}
   const printed = (await loadApprovalKinds(modules)).get(matter)?.printed
   if (!printed || !isIssuedState(state)) return request
   const next = (await listRecordDecisions(db, subject, subjectId)).findLast(
     (each) => each.matter === matter && each.id > id,
   )
-  const editionId = await archivedMemorandumId(db, printed, subjectId, next?.id)
+  const editionId = await findArchivedMemorandumId(db, printed, subjectId, next?.id)
   return editionId ? {ownerId: editionId, document: {kind: printed.name, subjectId}} : request
 }
 

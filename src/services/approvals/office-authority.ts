@@ -1,11 +1,11 @@
 // Determines who was authorised to sign a document. This is checked when a user enters a signature that was made on
 // paper.
 
-import {anyTable, type Office, type TableName} from '#core'
+import {asUntypedDatabase, type Office, type TableName} from '#core'
 import type {
   AuthorisedSigner,
   DocumentInterests,
-  PaperActTarget,
+  PaperEntryTarget,
   RecordingContext,
   SigningPolicy,
 } from '#services/from-paper'
@@ -31,7 +31,7 @@ type AuthorityQuery = {
  * Builds the signing authority of everyone who holds one of these offices over a unit, by position, role, acting order
  * or delegation.
  */
-export const buildOfficeAuthority = (
+export const buildSigningPolicyForOffices = (
   typing: RecordingContext,
   {offices, unitId, matter, amount = null, concernedUnits}: AuthorityQuery,
 ): SigningPolicy => ({
@@ -47,7 +47,7 @@ export const buildOfficeAuthority = (
 })
 
 /** Builds the signing authority of a unit's head, followed by the higher offices in `above`. */
-export async function loadUnitHeadAuthority(
+export async function loadUnitHeadSigningPolicy(
   typing: RecordingContext,
   unitId: string,
   matter: string,
@@ -61,7 +61,7 @@ export async function loadUnitHeadAuthority(
     .executeTakeFirst()
   const offices: Office[] = unit?.kind === 'province' ? ['governor'] : ['unit-head']
   if ([unit?.kind, unit?.parentKind].includes('provincial-office')) offices.push('head-of-office')
-  return buildOfficeAuthority(typing, {offices: [...offices, ...above], unitId, matter})
+  return buildSigningPolicyForOffices(typing, {offices: [...offices, ...above], unitId, matter})
 }
 
 /** Returns a memorandum for display, together with the attached document that it submits for signature. */
@@ -73,14 +73,14 @@ export const documentWithAttachments = (document: DocumentBody) =>
  * signers are the final approvers of any of that type's approval routes. Use the result as the `power` option of an
  * on-paper handler.
  */
-export const createApprovalAuthority =
+export const createApprovalSigningPolicyLoader =
   (matter: string) =>
-  async (typing: RecordingContext, {subjectId, unitId}: PaperActTarget): Promise<SigningPolicy> => {
+  async (typing: RecordingContext, {subjectId, unitId}: PaperEntryTarget): Promise<SigningPolicy> => {
     const kind = await loadApprovalKind(typing.modules, matter)
     const offices = kind.routes.flatMap(({steps}) => steps.at(-1)?.office ?? [])
     const drawn = await kind.draw(typing.db, subjectId, undefined, true)
     return {
-      ...buildOfficeAuthority(typing, {
+      ...buildSigningPolicyForOffices(typing, {
         offices,
         matter,
         unitId: drawn?.unitId ?? unitId,
@@ -95,7 +95,9 @@ export const createApprovalAuthority =
  * counts as interested, so that a second person must verify the entry, unless the user works only in the governor's
  * front office.
  */
-export const dutyReliefStake = async ({actor: {grants}}: RecordingContext): Promise<DocumentInterests> => ({
+export const assessDutyWaiverConflictOfInterest = async ({
+  actor: {grants},
+}: RecordingContext): Promise<DocumentInterests> => ({
   isOwnMatter: grants.length === 0 || grants.some(({role}) => role !== 'front-office'),
 })
 
@@ -104,12 +106,12 @@ export const dutyReliefStake = async ({actor: {grants}}: RecordingContext): Prom
  * none. An amendment does, because it could reduce the unit's duties. So does entering an approval again after
  * withdrawing one, which could have the same effect.
  */
-export const planAmendmentStake = async (
+export const assessPlanApprovalConflictOfInterest = async (
   typing: RecordingContext,
   plan: Plan,
   isAmendment: boolean,
 ): Promise<DocumentInterests> =>
-  isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? dutyReliefStake(typing) : {}
+  isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? assessDutyWaiverConflictOfInterest(typing) : {}
 
 type Plan = {subject: string; table: TableName; id: string}
 
@@ -126,7 +128,7 @@ async function hadSignatureWithdrawn({db, clock}: RecordingContext, {subject, ta
     .where('signer', 'is not', null)
     .where('withdrawnOn', 'is not', null)
     .execute()
-  const existing = await anyTable(db)
+  const existing = await asUntypedDatabase(db)
     .selectFrom(table as 'any')
     .select('id')
     .execute()

@@ -8,8 +8,8 @@ import {
   buildRecordingContext,
   type DocumentInterests,
   findSignerConflict,
+  hasInterestInDocument,
   identifySigner,
-  isOwnMatter,
   isSamePerson,
   removeScans,
   scanKinds,
@@ -21,10 +21,14 @@ import {applySignature, type StepSigner} from './apply-signature.ts'
 import {lockOpenRequest} from './decision.actions.ts'
 import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {findVisibleDecision, listDecisionSteps, lockDecision} from './decision.store.ts'
-import {currentRound, currentStep, isIssuedState, loadApprovalKind} from './decision.ts'
+import {currentStep, isIssuedState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {withNameAsOf} from './office-names.ts'
-import {buildStepAuthority, loadRequestStake, registerStepSignature} from './paper-signature.ts'
+import {
+  buildApprovalStepSigningPolicy,
+  loadRequestConflictsOfInterest,
+  registerStepSignature,
+} from './paper-signature.ts'
 import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
 import {maskRequestReason} from './remarks.ts'
 import {isSecretRequest} from './secret-request.ts'
@@ -80,10 +84,10 @@ export async function recordPaperSignatures(
   printout: SignedPrintout,
 ): Promise<DecisionTable> {
   const {decision, steps, step: first} = await lockOpenRequest(tx, id, printout.version)
-  const signed = currentRound(steps).filter(({place}) => place >= first.place && printout.pens.has(place))
+  const signed = listLatestApprovalSteps(steps).filter(({place}) => place >= first.place && printout.pens.has(place))
   if (signed.length === 0 || !signed.every((step) => canRecordPaperSignature(tx.ability, decision, step)))
     throw forbidden()
-  const stake = {...(await loadRequestStake(tx, deps, decision)), ...printout.comparison}
+  const stake = {...(await loadRequestConflictsOfInterest(tx, deps, decision)), ...printout.comparison}
   const signatures = await validateSignatures(
     tx,
     deps,
@@ -163,7 +167,7 @@ async function validateSignatures(
         : listed && (await withNameAsOf(deps, tx.db, listed, day))
     if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
     else signatures.push({step, pen, signer})
-    const power = buildStepAuthority(buildRecordingContext(tx, deps), step, stake)
+    const power = buildApprovalStepSigningPolicy(buildRecordingContext(tx, deps), step, stake)
     const barred = listed && findSignerConflict(tx.actor, power, (person) => isSamePerson(person, listed))
     if (barred) found.push({field: 'signer', message: barred})
     if (signer && !listed) {
@@ -179,7 +183,7 @@ async function validateSignatures(
   }
   const needsScan = (step: DecisionStepTable) =>
     !can(tx.ability, 'record', 'DecisionStep', step) || pens.get(step.place)?.signer === unlistedSignerOption
-  const isOwn = isOwnMatter(tx.actor, stake)
+  const isOwn = hasInterestInDocument(tx.actor, stake)
   // If the user has a personal interest in a request, its signature cannot be entered as part of a batch. A second
   // person must verify it against the scan, and a batch's scan would also show that person all the other documents.
   if (isOwn && printout.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
@@ -218,8 +222,8 @@ export async function addRequestScan(tx: Tx, deps: Deps, id: string, {scan, ...w
   if (!decision) throw notFound()
   if (!canAddRequestScan(tx.ability, known, await listDecisionSteps(tx.db, id))) throw forbidden()
   if (wrong.wrongScans.length > 0 && !known.readable) throw forbidden()
-  const {concerned = []} = await loadRequestStake(tx, deps, decision)
-  if (wrong.wrongScans.length > 0 && isOwnMatter(tx.actor, {concerned}))
+  const {concerned = []} = await loadRequestConflictsOfInterest(tx, deps, decision)
+  if (wrong.wrongScans.length > 0 && hasInterestInDocument(tx.actor, {concerned}))
     throw invalid([{field: 'wrongScans', message: {key: 'decision.problem.ownScan'}}])
   const reason = wrong.reason && (await maskRequestReason(tx, deps, decision, wrong.reason))
   await removeScans(tx, 'Decision', id, {...wrong, reason})

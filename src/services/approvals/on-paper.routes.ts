@@ -1,18 +1,18 @@
 // The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
-import {duplicateNumberQuestions, takesRegistryNumber} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, takesRegistryNumber} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {buildScanOptions, wrongScansField} from '#services/from-paper'
 import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {defaultSignatureValues, signatureWidgets} from './decision.page.ts'
 import {listDecisionSteps} from './decision.store.ts'
-import {currentRound, decisionPath, loadApprovalKinds} from './decision.ts'
+import {decisionPath, listLatestApprovalSteps, loadApprovalKinds} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {addRequestScan, canAddRequestScan, type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {
-  buildLaterStepFields,
+  buildLaterApproverFields,
   buildSignatureSection,
   defaultSignerOption,
   listRecordableSteps,
@@ -24,7 +24,7 @@ import {
 } from './paper-form.ts'
 import {guardRequestForm, loadDecisionFromPath, type RequestForms, requestView} from './request-forms.ts'
 import {buildRequestDifferencesNotice} from './request-warnings.ts'
-import {withdrawableSignatures, withdrawStepSignature} from './signature-withdrawal.actions.ts'
+import {listWithdrawableSignatures, withdrawStepSignature} from './signature-withdrawal.actions.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 const requestPathPattern = decisionPath(':id')
@@ -49,7 +49,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       const {decision, steps, ability} = await load(ctx)
       const stops = await listRecordableSteps(deps, ability, decision, steps)
       const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
-      const reachesLastStep = stops.at(-1)?.step.id === currentRound(steps).at(-1)?.id
+      const reachesLastStep = stops.at(-1)?.step.id === listLatestApprovalSteps(steps).at(-1)?.id
       const printed = reachesLastStep
         ? (await loadApprovalKinds(deps.modules)).get(decision.matter)?.printed
         : undefined
@@ -58,7 +58,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
     },
     fields: paperSignatureFields,
     adapt: ({stops, printed, takesNumber}) => ({
-      later: buildLaterStepFields(stops.slice(1).map(({step}) => step.place)),
+      later: buildLaterApproverFields(stops.slice(1).map(({step}) => step.place)),
       ...(!takesNumber && {letter: null}),
       ...(!printed && {signerChanges: null}),
     }),
@@ -110,11 +110,14 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
     },
     check: ({later = []}) =>
       later.flatMap(({key, signedOn, outcome}) =>
-        signedOn && !outcome ? [problemAt(rowField('outcome', key), 'form.choiceRequired')] : [],
+        signedOn && !outcome ? [buildFieldError(rowField('outcome', key), 'form.choiceRequired')] : [],
       ),
     async questions({decision, printed}, {letter, signedOn}) {
       if (!printed || letter === (await readMemorandumNumber(deps, deps.db, decision)).letter) return []
-      return duplicateNumberQuestions(deps.db, letter, signedOn, {kind: printed.name, subjectId: decision.subjectId})
+      return listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn, {
+        kind: printed.name,
+        subjectId: decision.subjectId,
+      })
     },
     async run(tx, {decision, stops}, {later, scan, letter, signerChanges, ...first}, {version}) {
       const pens = new Map<number, PaperSignatureInput>(stops[0] && [[stops[0].step.place, first]])
@@ -160,7 +163,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
     path: `${requestPathPattern}/mistake`,
     async load(ctx: Ctx) {
       const {decision, steps, ability} = await load(ctx)
-      const signed = withdrawableSignatures(ability, decision, steps)
+      const signed = listWithdrawableSignatures(ability, decision, steps)
       return {decision, signed, allowed: signed.length > 0}
     },
     async requireOpen({decision: {state, matter}, allowed}) {

@@ -4,7 +4,7 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
   compileSqlCondition,
-  listAbilityModules,
+  listEnabledModulesFromAbility,
   type Reader,
   recordKinds,
   type SqlCondition,
@@ -33,7 +33,7 @@ const cached = createObjectCache<Ability, SqlCondition>(3)
  * optionally limits it to certain record types, which keeps the SQL short.
  */
 export function ownRequestsCondition(db: Reader, ability: Ability, subjects?: readonly string[]): SqlCondition {
-  const kinds = [...recordKinds({modules: listAbilityModules(ability)})].filter(
+  const kinds = [...recordKinds({modules: listEnabledModulesFromAbility(ability)})].filter(
     ([subject, kind]) => kind.ownRequests && (subjects?.includes(subject) ?? true),
   )
   return cached(ability, kinds.map(([subject]) => subject).join(), () => {
@@ -47,4 +47,4 @@ export function ownRequestsCondition(db: Reader, ability: Ability, subjects?: re
 }
 
 /** Builds the SQL condition that a request's record is among `ids`, for use in `RecordKind.ownRequests`. */
-export const isRequestFor = (ids: Expression<unknown>) => subqueryHasId(ids, sql.ref('decision.subjectId'))
+export const requestRecordInCondition = (ids: Expression<unknown>) => subqueryHasId(ids, sql.ref('decision.subjectId'))

@@ -9,7 +9,7 @@ import {type Ctx, type FormModel, field, translatorFor} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
 import {listPreviousSignerNames} from './decision.store.ts'
-import {allStepOutcomes, currentRound, currentStep} from './decision.ts'
+import {allStepOutcomes, currentStep, listLatestApprovalSteps} from './decision.ts'
 import {canRecordPaperSignature, unlistedSignerOption} from './on-paper.actions.ts'
 import {type EligibleSigner, listEligibleSignersSinceArrival} from './paper-signers.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -53,12 +53,12 @@ const commentField = {
   widget: {...signatureFields.words.widget, label: 'decision.paper.words', rows: 2},
 }
 
-export const buildLaterStepFields = (places: readonly number[]) =>
+export const buildLaterApproverFields = (places: readonly number[]) =>
   field.rows({
     keys: places.map(String),
     fieldsOf: () => ({
       ...optionalSignatureFields,
-      outcome: field.parsedBy(signatureFields.outcome, optionalChoice(allStepOutcomes)),
+      outcome: field.withSchema(signatureFields.outcome, optionalChoice(allStepOutcomes)),
       words: commentField,
     }),
   })
@@ -68,7 +68,7 @@ export const paperSignatureFields = {
   signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.signedOnHelp', usualWithin: 330}),
   ...signatureFields,
   words: commentField,
-  later: buildLaterStepFields([]),
+  later: buildLaterApproverFields([]),
   letter: field.text(120, {label: 'original.field.letter', help: 'original.help.letter', optional: true}),
   scan: field.file({...scanField, optional: true}),
   signerChanges: originalFields.signerChanges,
@@ -93,7 +93,7 @@ export async function listRecordableSteps(
   const current = currentStep(steps)
   const stops: RecordableStep[] = []
   if (!current) return stops
-  for (const step of currentRound(steps).filter(({place}) => place >= current.place)) {
+  for (const step of listLatestApprovalSteps(steps).filter(({place}) => place >= current.place)) {
     const able = await listEligibleSignersSinceArrival(
       deps,
       deps.db,

@@ -23,7 +23,7 @@ declare module '#core' {
   }
 }
 
-export function definePaperForm<S extends Subject>(
+export function definePaperEntryFormLink<S extends Subject>(
   label: string,
   href: string,
   [action, subject]: [Action<S>, S],

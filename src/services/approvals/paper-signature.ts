@@ -4,9 +4,9 @@ import {
   type AuthorisedSigner,
   buildRecordingContext,
   type DocumentInterests,
-  isOwnMatter,
+  hasInterestInDocument,
   noteSignature,
-  type PaperAct,
+  type OnPaperHandler,
   type RecordingContext,
   type SigningPolicy,
 } from '#services/from-paper'
@@ -17,7 +17,7 @@ import {documentWithAttachments} from './office-authority.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-export const requestSignedAct: PaperAct = {
+export const requestSignedOnPaperHandler: OnPaperHandler = {
   label: 'decision.earlier.act',
   subject: 'Decision',
   labelOf: async ({db, modules}, id) =>
@@ -30,17 +30,21 @@ export const requestSignedAct: PaperAct = {
   },
 }
 
-export async function loadRequestStake(tx: Tx, deps: Deps, decision: DecisionTable): Promise<DocumentInterests> {
+export async function loadRequestConflictsOfInterest(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+): Promise<DocumentInterests> {
   const kind = await loadApprovalKind(deps.modules, decision.matter)
   const stake = (await kind.stake?.(buildRecordingContext(tx, deps), decision.subjectId)) ?? {}
-  return {...stake, isOwnMatter: isOwnMatter(tx.actor, stake)}
+  return {...stake, isOwnMatter: hasInterestInDocument(tx.actor, stake)}
 }
 
 /**
  * Describes who is authorised to sign a step. The conflict-of-interest checks are relaxed for an opinion and for the
  * submitter's signature for their own party, because neither decides anything.
  */
-export function buildStepAuthority(
+export function buildApprovalStepSigningPolicy(
   typing: RecordingContext,
   step: DecisionStepTable,
   stake: DocumentInterests,
@@ -80,7 +84,12 @@ export async function registerStepSignature(
   // Only an approval raises the alert, because an opinion, rejection or return puts nothing into effect.
   const alert = outcome === 'approve' ? stake.alert : undefined
   const document = documentWithAttachments(parseDecisionContent(decision))
-  const power = {...buildStepAuthority(buildRecordingContext(tx, deps), step, stake), facts, document, alert}
+  const power = {
+    ...buildApprovalStepSigningPolicy(buildRecordingContext(tx, deps), step, stake),
+    facts,
+    document,
+    alert,
+  }
   const holder = 'id' in signer ? {...signer, office} : undefined
   const paper = {doneOn, signer: signer.name, paperNumber: null}
   await noteSignature(tx, deps, 'request-signed', {subjectId: decision.id, partId, unitId}, paper, {

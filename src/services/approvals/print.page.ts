@@ -4,9 +4,9 @@
 import {qrPicture, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'
 import {type DocumentBlock, type DocumentBody, linesToBlocks, toBlockViews, toDocumentView} from './approval-request.ts'
-import {currentRound, decisionPath, parseDecisionContent, parseFrozenNames} from './decision.ts'
+import {decisionPath, listLatestApprovalSteps, parseDecisionContent, parseNamesAtSubmission} from './decision.ts'
 import type {EligibleSigner} from './paper-signers.ts'
-import {blankNameLine, formatOfficePosition, type OfficeNames, signatureLines} from './signature.ts'
+import {blankNameLine, buildSignatureBlockLines, formatOfficePosition, type OfficeNames} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const outcomeLabels = {
@@ -58,9 +58,9 @@ export function requestPrintPage({
   particulars,
 }: PrintPageData) {
   const content = parseDecisionContent(decision)
-  const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
+  const route = listLatestApprovalSteps(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
   const last = route.at(-1)
-  const frozen = parseFrozenNames(decision)
+  const frozen = parseNamesAtSubmission(decision)
   return {
     ...buildMemorandumModel({
       title: decision.title,
@@ -122,7 +122,7 @@ export const buildMemorandumModel = ({title, day, to, from, document, letter = n
 function buildSlipEntry(step: DecisionStepTable, names: OfficeNames, signer?: EligibleSigner) {
   const signed = step.state === 'done'
   const expected = signer
-    ? signatureLines(signer.name, step.office, signer.mandate, names)
+    ? buildSignatureBlockLines(signer.name, step.office, signer.mandate, names)
     : [blankNameLine, formatOfficePosition(step.office, names)]
   return {
     post: formatOfficePosition(step.office, names),

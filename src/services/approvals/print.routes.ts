@@ -5,25 +5,25 @@ import {type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {
   type DocumentNote,
-  type DocumentSheet,
+  type DocumentViewAndModel,
   reconstructAppearance,
   showCombinedDocuments,
   showWithAppearance,
 } from '#services/documents'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import type {VisibleDecision} from './decision.page.ts'
-import {currentRound, decisionPath, loadApprovalKinds, parseFrozenNames} from './decision.ts'
+import {decisionPath, listLatestApprovalSteps, loadApprovalKinds, parseNamesAtSubmission} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {loadLetterhead, loadOfficeNames} from './office-names.ts'
 import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
 import {requestPrintPage} from './print.page.ts'
 import {loadMaskedSteps} from './remarks.ts'
 import {listPostDecisionNotes, loadMemorandumRequest} from './request-forms.ts'
-import {buildSlipWarnings} from './request-warnings.ts'
+import {buildRoutingSlipWarnings} from './request-warnings.ts'
 import {redactRequestForUser} from './secret-request.ts'
-import {blankNameLine, formatOfficePosition, signatureLines} from './signature.ts'
+import {blankNameLine, buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
 import {isChangedBySigner} from './signed-original.ts'
-import {signedSnapshotOf} from './signed-snapshot.ts'
+import {findSigningSnapshot} from './signed-snapshot.ts'
 import {pickLikelySigner} from './signers.ts'
 
 export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -34,7 +34,7 @@ export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const [memorandum, toSign, ...rest] = sheets
   if (decision.closedOn) {
     const appearance =
-      signedSnapshotOf(decision)?.appearance ?? (await reconstructAppearance(deps.db, decision.closedOn))
+      findSigningSnapshot(decision)?.appearance ?? (await reconstructAppearance(deps.db, decision.closedOn))
     return showWithAppearance(ctx, deps, memorandum, appearance, notes)
   }
   // JSON clients get only the memorandum's model, because another sheet's model may contain more data than the sheet
@@ -55,20 +55,20 @@ export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
  */
 export async function buildRequestSheets(ctx: Ctx, deps: Deps, decision: VisibleDecision) {
   const {id, unitId, proposedOn, matter, subjectId, state} = decision
-  const frozen = parseFrozenNames(decision)
+  const frozen = parseNamesAtSubmission(decision)
   const now = await loadOfficeNames(deps, deps.db, unitId)
   const steps = await loadMaskedSteps(deps, ctx.state.caller.ability, decision, translator('th'))
   const kind = (await loadApprovalKinds(deps.modules)).get(matter)
   const signers = new Map<string, EligibleSigner | undefined>()
-  for (const step of state === 'open' ? currentRound(steps) : []) {
+  for (const step of state === 'open' ? listLatestApprovalSteps(steps) : []) {
     const able = step.state === 'done' ? [] : await listEligibleSigners(deps, deps.db, step, deps.clock.today())
     signers.set(step.id, able.find((each) => each.id === parseQueryParams(ctx).signer) ?? pickLikelySigner(able))
   }
-  const {warnings, isOutdated} = await buildSlipWarnings(
+  const {warnings, isOutdated} = await buildRoutingSlipWarnings(
     deps,
     ctx.state.caller,
     decision,
-    signedSnapshotOf(decision)?.warnings,
+    findSigningSnapshot(decision)?.warnings,
   )
   const outdated: DocumentNote[] = isOutdated
     ? [{text: translatorFor(ctx)('decision.difference.print', {title: decision.title}), href: decisionPath(id)}]
@@ -88,13 +88,13 @@ export async function buildRequestSheets(ctx: Ctx, deps: Deps, decision: Visible
     origin: deps.config.publicUrl ?? ctx.origin,
   })
   const memo = {view: 'approvals/paper/print', model: {...model, secrecy: kind?.secrecy ?? null}}
-  const sheets: [DocumentSheet, ...DocumentSheet[]] = [memo]
-  const last = currentRound(steps).at(-1)
+  const sheets: [DocumentViewAndModel, ...DocumentViewAndModel[]] = [memo]
+  const last = listLatestApprovalSteps(steps).at(-1)
   if (state !== 'open' || !last || !kind?.toSign) return {sheets, outdated, others: []}
   const able = await listEligibleSigners(deps, deps.db, last, deps.clock.today())
   const signer = signers.get(last.id)
   const signature = signer
-    ? signatureLines(signer.name, last.office, signer.mandate, now)
+    ? buildSignatureBlockLines(signer.name, last.office, signer.mandate, now)
     : [blankNameLine, formatOfficePosition(last.office, now)]
   const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller, deps)
   if (!clean) return {sheets, outdated, others: []}

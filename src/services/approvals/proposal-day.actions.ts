@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {listDecisionSteps, lockVisibleDecision, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {loadApprovalKind} from './decision.ts'
 import {redateMemorandumNumber} from './memorandum-number.ts'
-import {assertProposableOn, resolveProposalDate} from './proposal-day.ts'
+import {assertValidSubmissionDate, resolveProposalDate} from './proposal-day.ts'
 import {maskRequestReason} from './remarks.ts'
 import {buildDecisionEvent} from './steps.ts'
 
@@ -21,7 +21,7 @@ export async function correctProposalDay(tx: Tx, deps: Deps, id: string, input: 
   if (decision.state !== 'open' || decision.version !== input.version) throw conflict('decision.problem.movedOn')
   const proposedOn = resolveProposalDate(tx, input)
   const kind = await loadApprovalKind(deps.modules, decision.matter)
-  await assertProposableOn(tx, kind, decision.subjectId, proposedOn)
+  await assertValidSubmissionDate(tx, kind, decision.subjectId, proposedOn)
   // The corrected submission date is also the date on which the request reached its first approver. Update that
   // approval step and any skipped steps before it.
   for (const step of await listDecisionSteps(tx.db, id)) {

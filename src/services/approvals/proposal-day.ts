@@ -17,7 +17,7 @@ export function resolveProposalDate({today}: Tx, {proposedOn}: Pick<ApprovalRout
  * request, nor earlier than the latest date that the document reports on.
  * @throws Refusal invalid at `field`
  */
-export async function assertProposableOn(
+export async function assertValidSubmissionDate(
   tx: Tx,
   kind: ApprovalKind,
   subjectId: string,

@@ -23,15 +23,15 @@ import {
 import type {ApprovalKind} from './approval-request.ts'
 import {markRequestRead} from './decision.actions.ts'
 import {decisionPage, type VisibleDecision} from './decision.page.ts'
-import {filterReadDecisionIds, findVisibleDecision, isDecisionAboutAny} from './decision.store.ts'
+import {filterReadDecisionIds, findVisibleDecision, isRequestForAnyOfRecords} from './decision.store.ts'
 import {currentStep, decisionPath, decisionsPath, isIssuedState, loadApprovalKinds} from './decision.ts'
 import {listWaitingRequests} from './inbox.store.ts'
 import {canAddRequestScan, canRecordPaperSignature} from './on-paper.actions.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {loadMaskedSteps} from './remarks.ts'
-import {requestWarnings} from './request-warnings.ts'
+import {loadApprovalRequestWarnings} from './request-warnings.ts'
 import {redactRequestForUser} from './secret-request.ts'
-import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
+import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
 import {findSigningAuthority} from './signing-authority.ts'
 
@@ -111,7 +111,7 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
   const next = entitled ? undefined : (await listWaitingRequests(deps.db, caller.ability, 'decide', null))[0]
   const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   const subjects = kind && selectReadableIds(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
-  const {results, doubt, differences} = await requestWarnings(deps, caller, decision, lang)
+  const {results, doubt, differences} = await loadApprovalRequestWarnings(deps, caller, decision, lang)
   const page = decisionPage(
     {
       decision: await redactRequestForUser(deps, caller.ability, decision),
@@ -128,12 +128,12 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
         recall: canRecallRequest(decision),
         record: step !== undefined && canRecordPaperSignature(caller.ability, decision, step),
         addScan: canAddRequestScan(caller.ability, decision, steps),
-        takeBack: withdrawableSignatures(caller.ability, decision, steps).length > 0,
+        takeBack: listWithdrawableSignatures(caller.ability, decision, steps).length > 0,
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
       wordsHelp: kind?.remarks?.help,
       subjectHref:
-        kind && subjects && (await isDecisionAboutAny(deps.db, decision.id, subjects))
+        kind && subjects && (await isRequestForAnyOfRecords(deps.db, decision.id, subjects))
           ? kind.href(decision.subjectId)
           : null,
       files: decision.readable

@@ -2,7 +2,7 @@
 import {type Ability, type Caller, type Deps, listEnabledModules, type Translate, translator} from '#core'
 import type {Lang} from '#thai'
 import type {VisibleDecision} from './decision.store.ts'
-import {decisionPath, loadApprovalKinds, readSignedDifferences} from './decision.ts'
+import {decisionPath, loadApprovalKinds, parseSignedDocumentDifferences} from './decision.ts'
 import {canSeeDifferences, differencesNotice, listRequestDifferences} from './differences.ts'
 import {isSecretRequest} from './secret-request.ts'
 import type {DecisionTable} from './tables.ts'
@@ -48,7 +48,7 @@ export async function buildRequestDifferencesNotice(
   t: Translate,
 ) {
   const {id, state, version, toAmendSince, differences, isOwn} = decision
-  const signed = toAmendSince && differences ? readSignedDifferences(differences) : []
+  const signed = toAmendSince && differences ? parseSignedDocumentDifferences(differences) : []
   const found = state === 'open' ? await listRequestDifferences(deps, deps.db, decision) : signed
   const showsItems = found.length > 0 && (await canSeeDifferences(deps, ability, decision))
   const action = state === 'open' && isOwn ? `${decisionPath(id)}/update` : null
@@ -80,7 +80,12 @@ export async function loadCurrentSignerWarnings(
  * Loads all warnings about an approval request that the user may see. For a closed request, the only possible warning
  * is that the signed document differs from the data in Mukda.
  */
-export const requestWarnings = async (deps: Deps, caller: Caller, decision: VisibleDecision, lang: Lang) => ({
+export const loadApprovalRequestWarnings = async (
+  deps: Deps,
+  caller: Caller,
+  decision: VisibleDecision,
+  lang: Lang,
+) => ({
   ...(await loadCurrentSignerWarnings(deps, caller, decision, {lang})),
   differences: await buildRequestDifferencesNotice(deps, caller.ability, decision, translator(lang)),
 })
@@ -100,7 +105,7 @@ async function slipLines(deps: Deps, decision: VisibleDecision, {results, doubt}
  * Returns the warnings as the Thai lines of a routing slip, and whether the request differs from the records.
  * @param stored the warnings that were stored when the request was decided
  */
-export async function buildSlipWarnings(
+export async function buildRoutingSlipWarnings(
   deps: Deps,
   caller: Caller,
   decision: VisibleDecision,
@@ -116,7 +121,7 @@ export async function buildSlipWarnings(
     return {warnings: await slipLines(deps, decision, {...stored, results}), isOutdated: false}
   }
   if (decision.state !== 'open') return {warnings: [], isOutdated: false}
-  const {differences, ...current} = await requestWarnings(deps, caller, decision, 'th')
+  const {differences, ...current} = await loadApprovalRequestWarnings(deps, caller, decision, 'th')
   const warnings = await slipLines(deps, decision, current)
   if (differences) warnings.push(differences.title, ...differences.items)
   return {warnings, isOutdated: differences !== null}

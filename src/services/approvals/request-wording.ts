@@ -1,7 +1,7 @@
 // Connects the memorandum of an approval request to the wording editor of `services/documents`.
 import type {Deps, Reader} from '#core'
 import {idPattern} from '#lib'
-import {type EditableDocument, rewordedBody} from '#services/documents'
+import {type EditableDocument, loadBodyWithCustomWording} from '#services/documents'
 import type {ApprovalKind, ApprovalRequest} from './approval-request.ts'
 import {findOpenDecision} from './decision.store.ts'
 import {loadApprovalKinds} from './decision.ts'
@@ -24,11 +24,11 @@ export async function buildApprovalRequest(
   drawing: BuildOptions = {},
 ) {
   const drawn = await kind.draw(db, subjectId, drawing.names, drawing.isCopy)
-  const body = drawn?.wording && (await rewordedBody(db, drawn.wording, subjectId, drawing))
+  const body = drawn?.wording && (await loadBodyWithCustomWording(db, drawn.wording, subjectId, drawing))
   return drawn && body ? {...drawn, document: {...drawn.document, ...body}} : drawn
 }
 
-export async function editableRequests({modules}: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
+export async function listEditableRequestDocuments({modules}: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
   return [...(await loadApprovalKinds(modules))].flatMap(([matter, kind]): EditableDocument | [] => {
     const {requireAuthor} = kind
     if (!requireAuthor) return []

@@ -1,10 +1,10 @@
 // Finds the form in which a user can fix a failed compliance check whose cause is a missing or wrongly dated signature.
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findOpenDecision, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
 import {currentStep, decisionPath, isIssuedState, loadApprovalKind} from './decision.ts'
 import {canRecordPaperSignature} from './on-paper.actions.ts'
-import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
+import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 
 /**
  * Finds the form that advances an open request: the signing form for the approver, or the form for recording a paper
@@ -12,8 +12,8 @@ import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
  */
 export async function findRequestForm(
   id: string,
-  {deps: {db}, caller: {ability}}: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  {deps: {db}, caller: {ability}}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const step = currentStep(await listDecisionSteps(db, id))
   if (!step) return null
   const request = await findVisibleDecision(db, ability, id)
@@ -27,8 +27,8 @@ export async function findRequestForm(
 export async function findSignatureForm(
   subject: string,
   id: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const request = await findOpenDecision(context.deps.db, subject, id)
   return request ? findRequestForm(request.id, context) : null
 }
@@ -37,17 +37,17 @@ export async function findSignatureForm(
  * Finds the form that withdraws a record's first approval, so that its date can be entered again. There is no such form
  * if the approval was signed on screen, or if another request has followed.
  */
-export async function findSignatureCorrection(
+export async function findFormToCorrectSignature(
   subject: string,
   id: string,
-  {deps: {db, modules}, caller: {ability}}: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  {deps: {db, modules}, caller: {ability}}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const requests = await listRecordDecisions(db, subject, id)
   const first = requests.findLast(({state}) => isIssuedState(state))
   if (!first || first !== requests[0] || !(await loadApprovalKind(modules, first.matter)).reopen) return null
   const steps = await listDecisionSteps(db, first.id)
   if (!steps.findLast(({state}) => state === 'done')?.onPaper) return null
   const request = await findVisibleDecision(db, ability, first.id)
-  const isAllowed = request !== undefined && withdrawableSignatures(ability, request, steps).length > 0
+  const isAllowed = request !== undefined && listWithdrawableSignatures(ability, request, steps).length > 0
   return {href: `${decisionPath(first.id)}/mistake`, isAllowed}
 }

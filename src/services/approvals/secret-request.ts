@@ -6,7 +6,7 @@ import {
   listRequestsSharingScan,
   type VisibleDecision,
 } from './decision.store.ts'
-import {currentStep, loadApprovalKinds, parseDecisionContent, parseFrozenNames} from './decision.ts'
+import {currentStep, loadApprovalKinds, parseDecisionContent, parseNamesAtSubmission} from './decision.ts'
 import type {DecisionTable} from './tables.ts'
 
 type Source = {db: Reader; modules: Module[]; clock?: Deps['clock']}
@@ -24,7 +24,7 @@ export async function loadRedactedContent({db, modules}: Source, ability: Abilit
   const kind = (await loadApprovalKinds(modules)).get(decision.matter)
   return kind?.redacted?.(db, ability, decision.subjectId, {
     document: parseDecisionContent(decision),
-    names: parseFrozenNames(decision),
+    names: parseNamesAtSubmission(decision),
   })
 }
 

@@ -22,7 +22,11 @@ import type {DecisionStepTable, DecisionTable} from './tables.ts'
  * Lists the signatures that the user may withdraw: the latest consecutive signatures that came from paper and that the
  * user may record. An on-screen signature can never be withdrawn.
  */
-export function withdrawableSignatures(ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]) {
+export function listWithdrawableSignatures(
+  ability: Ability,
+  decision: DecisionTable,
+  steps: readonly DecisionStepTable[],
+) {
   if (decision.state === 'recalled' || decision.state === 'withdrawn') return []
   const done = steps.filter(({state}) => state === 'done')
   return done.slice(
@@ -46,7 +50,7 @@ export async function withdrawStepSignature(
   const decision = await lockVisibleDecision(tx, id)
   if (decision.version !== version) throw conflict('decision.problem.movedOn')
   const steps = await listDecisionSteps(tx.db, id)
-  const open = withdrawableSignatures(tx.ability, decision, steps)
+  const open = listWithdrawableSignatures(tx.ability, decision, steps)
   if (open.length === 0) throw forbidden()
   const step = open.find((each) => each.id === stepId)
   if (!step) throw invalidField('stepId', 'form.choiceUnknown')

@@ -34,7 +34,7 @@ const labels: Record<Exclude<SigningCapacity, 'holder'>, string> = {
  * Returns the lines under a signature: the name in brackets, then the office's position. Someone who signs on the
  * holder's behalf has a line in between, with their own position and type of mandate.
  */
-export function signatureLines(
+export function buildSignatureBlockLines(
   name: string,
   post: Office,
   mandate: Pick<Mandate, 'kind' | 'position'> | null,

@@ -13,16 +13,16 @@ import {
   updateDecisionStep,
 } from './decision.store.ts'
 import {withNameAsOf} from './office-names.ts'
-import {loadRequestStake, registerStepSignature} from './paper-signature.ts'
+import {loadRequestConflictsOfInterest, registerStepSignature} from './paper-signature.ts'
 import {listEligibleSigners} from './paper-signers.ts'
-import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
+import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Finds the step that approved a request, provided that it was signed on paper and the user may record it. */
 export const findPaperApprovalStep = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
   decision?.state === 'approved'
-    ? withdrawableSignatures(
+    ? listWithdrawableSignatures(
         ability,
         (await findVisibleDecision(db, ability, decision.id)) ?? decision,
         await listDecisionSteps(db, decision.id),
@@ -62,7 +62,7 @@ export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn:
   await withdrawSignatures(tx, {subjectId: id, partId: step.id})
   const signed = {
     signer: {name: step.signedByName ?? ''},
-    stake: await loadRequestStake(tx, deps, decision),
+    stake: await loadRequestConflictsOfInterest(tx, deps, decision),
     field: 'signedOn',
   }
   await registerStepSignature(tx, deps, decision, {...step, signedOn}, signed)

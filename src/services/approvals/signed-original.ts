@@ -5,7 +5,7 @@ import {
   findSignedOriginal,
   listDocumentEditions,
   type OriginalRegistration,
-  registerOriginal,
+  saveRegistryNumberAndSignerChanges,
 } from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
@@ -26,7 +26,7 @@ export async function registerApprovedOriginal(
   const {id, matter, subjectId, unitId} = decision
   const {printed: template} = await loadApprovalKind(deps.modules, matter)
   const record = {subject: 'Decision', subjectId: id, unitId}
-  if (template) await registerOriginal(tx, deps, {template, subjectId, record}, registration)
+  if (template) await saveRegistryNumberAndSignerChanges(tx, deps, {template, subjectId, record}, registration)
 }
 
 /**
@@ -51,7 +51,7 @@ export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefin
  * request before that version was archived. If the version was archived retrospectively, they belong to the last
  * approved request.
  */
-export const signedScans: NonNullable<Module['signedScans']> = async (deps, ability, edition) => {
+export const listSignedScanUrls: NonNullable<Module['signedScans']> = async (deps, ability, edition) => {
   const [matter, kind] =
     [...(await loadApprovalKinds(deps.modules))].find(([, each]) => each.printed?.name === edition.kind) ?? []
   if (!kind) return []

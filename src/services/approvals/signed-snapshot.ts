@@ -5,7 +5,7 @@
 import type {Deps, Tx} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {type DocumentAppearance, readAppearance} from '#services/documents'
-import {parseFrozenNames} from './decision.ts'
+import {parseNamesAtSubmission} from './decision.ts'
 import {loadCurrentSignerWarnings, type SignerWarnings} from './request-warnings.ts'
 import {isSecretRequest} from './secret-request.ts'
 import {signedSnapshotSchema} from './signed-snapshot.schema.ts'
@@ -32,7 +32,7 @@ function withoutSecretText(warning: SignerWarnings['results'][number]): SignerWa
  * Takes a snapshot of the current document appearance and signer warnings. Returns the new JSON for the request's
  * `names` column, in which the snapshot is stored. Call it before the decision changes the record.
  */
-export async function namesWithSnapshot(
+export async function addSigningSnapshotToNamesJson(
   tx: Tx,
   deps: Deps,
   decision: DecisionTable,
@@ -49,7 +49,7 @@ export async function namesWithSnapshot(
   }
   // `signedRequestId` marks a request that only stores handwritten corrections, and points to the request that was
   // really signed. If this request is now signed on screen, it has its own signature, so the pointer is removed.
-  const names = {...parseFrozenNames(decision), ...(!onPaper && {signedRequestId: undefined})}
+  const names = {...parseNamesAtSubmission(decision), ...(!onPaper && {signedRequestId: undefined})}
   return JSON.stringify({...names, signedSnapshot: JSON.stringify(snapshot)})
 }
 
@@ -57,8 +57,8 @@ export async function namesWithSnapshot(
  * Returns the snapshot taken when a signature ended the request, or null. A snapshot left over from a withdrawn
  * signature is ignored.
  */
-export function signedSnapshotOf(decision: DecisionTable): SignedSnapshot | null {
-  const stored = parseFrozenNames(decision)?.signedSnapshot
+export function findSigningSnapshot(decision: DecisionTable): SignedSnapshot | null {
+  const stored = parseNamesAtSubmission(decision)?.signedSnapshot
   const isSigned = decision.state === 'recalled' ? isSupersededBySigner(decision) : decision.state !== 'open'
   return stored && isSigned ? readSignedSnapshot(stored) : null
 }

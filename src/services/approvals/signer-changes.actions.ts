@@ -8,10 +8,10 @@ import {type DocumentInterests, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {listDecisionSteps, lockVisibleDecision, updateDecision, updateDecisionStep} from './decision.store.ts'
-import {currentStep, loadApprovalKind, parseFrozenNames} from './decision.ts'
+import {currentStep, loadApprovalKind, parseNamesAtSubmission} from './decision.ts'
 import {withNameAsOf} from './office-names.ts'
 import {type PaperSignatureInput, recordPaperSignatures, unlistedSignerOption} from './on-paper.actions.ts'
-import {loadRequestStake} from './paper-signature.ts'
+import {loadRequestConflictsOfInterest} from './paper-signature.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {isSecretRequest} from './secret-request.ts'
 import {findPaperApprovalStep} from './signed-day.actions.ts'
@@ -28,7 +28,7 @@ export async function withdrawPaperApproval(tx: Tx, id: string, reason: string):
   const step = await findPaperApprovalStep(tx.db, tx.ability, decision)
   if (!step || !decision.isOwn) throw forbidden()
   await withdrawSignatures(tx, {subjectId: id, partId: step.id})
-  const names = JSON.stringify({...parseFrozenNames(decision), supersededOn: tx.today})
+  const names = JSON.stringify({...parseNamesAtSubmission(decision), supersededOn: tx.today})
   await updateDecision(tx.db, decision, {state: 'recalled', names, differences: null, toAmendSince: null})
   tx.record({...buildDecisionEvent('changed-by-signer', decision), reason})
 }
@@ -69,7 +69,7 @@ type Repetition = {
  * check of `recordPaperSignatures` again.
  * @throws Refusal conflict; invalid
  */
-export async function repeatPaperApproval(
+export async function copyPaperApprovalToNewRequest(
   tx: Tx,
   deps: Deps,
   {withdrawnId, requestId, scan, facts}: Repetition,
@@ -79,13 +79,13 @@ export async function repeatPaperApproval(
   if (withdrawn.state !== 'recalled' || !signed?.onPaper || !signed.signedOn) throw conflict('decision.problem.movedOn')
   const request = await lockVisibleDecision(tx, requestId)
   const {subject, subjectId, unitId, matter} = request
-  const stake = await loadRequestStake(tx, deps, request)
+  const stake = await loadRequestConflictsOfInterest(tx, deps, request)
   // A new scan is required if a second person will verify it, because that person sees only the files submitted with
   // the form.
   if (!scan && (stake.isOwnMatter || stake.alert)) throw invalidField('scan', 'decision.problem.scan')
   const step = orNotFound(currentStep(await listDecisionSteps(tx.db, requestId)))
   const names = JSON.stringify({
-    ...parseFrozenNames(request),
+    ...parseNamesAtSubmission(request),
     signedRequestId: getSignedRequestId(withdrawn) ?? withdrawnId,
   })
   await updateDecision(tx.db, request, {names, proposedOn: withdrawn.proposedOn})

@@ -4,7 +4,7 @@ import type {Deps, Office, Reader} from '#core'
 import type {Day} from '#thai'
 import {loadOfficeNames, withNameAsOf} from './office-names.ts'
 import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
-import {blankNameLine, formatOfficePosition, signatureLines} from './signature.ts'
+import {blankNameLine, buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
 
 /**
  * A possible signer of a document. `id` identifies the signer in a form. If the office's holder is unknown, the name in
@@ -31,7 +31,7 @@ export async function listDocumentSigners(
       deps.clock.today(),
     )
     for (const {id, name, mandate} of found)
-      signers.push({id: `${office}.${id}`, office, lines: signatureLines(name, office, mandate, names)})
+      signers.push({id: `${office}.${id}`, office, lines: buildSignatureBlockLines(name, office, mandate, names)})
     if (found.length === 0 && office === offices[0])
       signers.push({id: office, office, lines: [blankNameLine, formatOfficePosition(office, names)]})
   }

@@ -6,7 +6,7 @@ import {
   listGrantsHeldOn,
   listMandateHolderIds,
   listMandateStartDates,
-  roleStartDays,
+  listRoleStartDates,
 } from '#services/accounts'
 import type {DecisionStepTable, SigningCapacity} from './tables.ts'
 
@@ -97,7 +97,7 @@ export async function listAuthorisedSignersSinceArrival(
 ): Promise<AuthorisedApprover[]> {
   const from = step.sinceOn ?? today
   const begun = [
-    await roleStartDays(db, step.office, from, today),
+    await listRoleStartDates(db, step.office, from, today),
     await listMandateStartDates(db, step.office, from, today),
   ]
   const found = new Map<string, AuthorisedApprover>()

@@ -1,6 +1,6 @@
 import type {MandateKind, Office} from '#core'
 import type {Json} from '#lib'
-import type {ApprovalEndState, RequestedAct} from './approval-request.ts'
+import type {ApprovalEndState, RequestedApproverAction} from './approval-request.ts'
 
 declare module '#core' {
   interface Database {
@@ -60,7 +60,7 @@ export type DecisionStepTable = {
   place: number
   round: number
   office: Office
-  kind: RequestedAct
+  kind: RequestedApproverAction
   state: StepState
   matter: string
   unitId: string

@@ -3,9 +3,9 @@ import {type Ability, type Alert, type Deps, type NewEvent, type Reader, recordK
 import {conflict, type Message} from '#lib'
 import {assertNoPendingComparison, type PaperRecordTable, replacePaperEntry} from '#services/from-paper'
 import {describeChangedFields} from '#services/history'
-import {archiveCorrectedApproval, requireEarlierApproval} from './approved-earlier.ts'
+import {archiveCorrectedApproval, requirePriorPaperApproval} from './approved-earlier.ts'
 import {updateDecision} from './decision.store.ts'
-import {hashRequestContent, loadApprovalKind, parseFrozenNames} from './decision.ts'
+import {hashRequestContent, loadApprovalKind, parseNamesAtSubmission} from './decision.ts'
 import {findRequestTextDifferences} from './differences.ts'
 import {buildApprovalRequest} from './request-wording.ts'
 import {buildDecisionEvent} from './steps.ts'
@@ -73,7 +73,7 @@ export async function correctTranscribedText(
 ): Promise<void> {
   await correction.records.lockForUpdate(tx, id, 'propose', null)
   const entry = await requireTranscriptionEntry(tx.db, correction, id)
-  const {decision} = await requireEarlierApproval(tx, entry)
+  const {decision} = await requirePriorPaperApproval(tx, entry)
   await assertNoPendingComparison({...deps, db: tx.db}, tx.caller, entry)
   const events: NewEvent[] = []
   const editing: Tx = {...tx, record: (...more) => events.push(...more)}
@@ -82,7 +82,7 @@ export async function correctTranscribedText(
   tx.record(...events)
   await correction.settle(tx, id, reason, deps)
   const kind = await loadApprovalKind(deps.modules, decision.matter)
-  const names = parseFrozenNames(decision) ?? {}
+  const names = parseNamesAtSubmission(decision) ?? {}
   const drawn = await buildApprovalRequest(tx.db, kind, id, {names, requestId: decision.id})
   const differences = await findRequestTextDifferences(deps, tx.db, decision)
   if (!drawn || !differences) throw conflict('decision.problem.changedSince')

@@ -1,7 +1,7 @@
 // Reuses a draft's edit forms under `<record>/correction`, to correct a text that was copied from a signed document.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
-import {assertNoPendingComparison, loadPaperAct, type PaperRecordTable} from '#services/from-paper'
+import {assertNoPendingComparison, loadOnPaperHandler, type PaperRecordTable} from '#services/from-paper'
 import {type Ctx, type Fields, type FormDeclaration, field, type formGroup} from '#web'
 import {correctTranscribedText, requireTranscriptionEntry, type TextCorrection} from './text-correction.actions.ts'
 
@@ -20,7 +20,7 @@ type CorrectionOverrides<R, F extends Fields> = Partial<Load<R>> & Pick<FormDecl
  * @throws Refusal not-found
  */
 async function findPartLabel({modules}: Deps, db: Reader, entry: PaperRecordTable, {path}: Ctx, t: Translate) {
-  const parts = await (await loadPaperAct(modules, entry.act)).parts?.(db, entry, t)
+  const parts = await (await loadOnPaperHandler(modules, entry.act)).parts?.(db, entry, t)
   return orNotFound(parts?.find(({href}) => href === path)).label
 }
 
@@ -57,7 +57,8 @@ export const withTextCorrection =
           verb: t('textCorrection.submit'),
         }
       },
-      follows: async (db, {entry}, t) => (await loadPaperAct(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
+      follows: async (db, {entry}, t) =>
+        (await loadOnPaperHandler(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
       run: async (tx, record, {correctionReason: reason, ...input}, submission) =>
         correctTranscribedText(tx, deps, correction, {
           id: record.entry.subjectId,

@@ -1,10 +1,10 @@
 import type {Deps, Translate, Tx} from '#core'
-import type {draftCallout} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import type {buildDraftLinksNotice} from '#services/documents'
+import {createSignerSuggestions} from '#services/from-paper'
 import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
 import {paperApprovalFields} from './approved-earlier.ts'
 import {buildProposalForm} from './proposal-form.ts'
-import {readDocumentRequests, type YearlyProposal, yearlyDocumentRoutes} from './yearly-document.ts'
+import {readDocumentRequests, type YearlyProposal, yearlyDocumentApprovalRoutes} from './yearly-document.ts'
 
 type ProposalForms<Row> = {
   /** The route pattern of the document's page. */
@@ -17,7 +17,7 @@ type ProposalForms<Row> = {
   load(ctx: Ctx): Promise<Row>
   above(row: Row, t: Translate): Crumb[]
   /** The links that edit and print the draft. */
-  draftLinks(row: Row, t: Translate): ReturnType<typeof draftCallout>
+  draftLinks(row: Row, t: Translate): ReturnType<typeof buildDraftLinksNotice>
   /** What the proposer should check before proposing. */
   warnings(row: Row, t: Translate): Promise<string[]>
   /** Returns the id of the approval request. */
@@ -31,7 +31,7 @@ export function addYearlyProposalForms<Row extends {id: string; unitId: string}>
   {path, messages, subject, signedAct, load, above, draftLinks, warnings, propose}: ProposalForms<Row>,
 ): void {
   const form = formGroup<Row>(router, deps, {messages, load, above})
-  const proposal = buildProposalForm(yearlyDocumentRoutes, 'decision.yearly.field')
+  const proposal = buildProposalForm(yearlyDocumentApprovalRoutes, 'decision.yearly.field')
   const reason = field.textarea(2000, {label: 'decision.yearly.field.reason'})
   const shared = {
     adapt: async ({id}: Row) =>
@@ -52,7 +52,7 @@ export function addYearlyProposalForms<Row extends {id: string; unitId: string}>
     path: `${path}/from-paper`,
     fields: {...paperApprovalFields, note: proposal.fields.note},
     ...shared,
-    widgets: offerSigners(deps, signedAct),
+    widgets: createSignerSuggestions(deps, signedAct),
     run: (tx, {id}, {note, ...earlier}) => propose(tx, deps, id, {route: null, note, earlier}),
   })
 }

@@ -5,7 +5,7 @@ import type {Reader, Translate} from '#core'
 import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {ApprovalKind, ApprovalRouting} from './approval-request.ts'
 import type {paperApprovalFields} from './approved-earlier.ts'
 import {decisionStateBadge} from './decision.page.ts'
@@ -19,7 +19,7 @@ export type YearlyProposal = ApprovalRouting & {earlier?: Input<typeof paperAppr
 
 const governor = {office: 'governor', kind: 'decision'} as const
 
-export const yearlyDocumentRoutes: ApprovalKind['routes'] = [
+export const yearlyDocumentApprovalRoutes: ApprovalKind['routes'] = [
   {
     id: 'head-of-office',
     label: 'decision.yearly.route.head',
@@ -38,11 +38,13 @@ export type DocumentRequests = Awaited<ReturnType<typeof readDocumentRequests>>
 
 /** An amendment cannot be dated before the approval that it amends. */
 export const validateAmendmentDay = (field: string, stated: Day, previousDay?: Day | null): Problem[] =>
-  previousDay && stated < previousDay ? [problemAt(field, 'decision.yearly.beforePrevious', {day: previousDay})] : []
+  previousDay && stated < previousDay
+    ? [buildFieldError(field, 'decision.yearly.beforePrevious', {day: previousDay})]
+    : []
 
 /** An amendment must give its reason in the note. The first proposal needs no note. */
 export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: ApprovalRouting): Problem[] =>
-  approved.length > 0 && !note ? [problemAt('note', 'form.required')] : []
+  approved.length > 0 && !note ? [buildFieldError('note', 'form.required')] : []
 
 /**
  * Finds the approval request that was created when a document signed on paper was entered (`entry`). Also returns the

@@ -2,7 +2,7 @@ import {canSome, type Deps} from '#core'
 import {conflict, forbidden, newId} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {formGroup, type Routes} from '#web'
-import {backupSubject, keyCopiedEvent, makeBackupJob} from './backup.store.ts'
+import {backupJobName, backupSubject, keyCopiedEvent} from './backup.store.ts'
 
 /** Registers the actions of the system status page that start a backup and confirm that the key file was copied. */
 export function backupRoutes(router: Routes, deps: Deps): void {
@@ -18,7 +18,7 @@ export function backupRoutes(router: Routes, deps: Deps): void {
     postTo: '/health/backups',
     handle({accountId}) {
       if (deps.config.backupDir === null) throw conflict('backup.problem.noFolder')
-      return scheduleJob(deps.db, {kind: makeBackupJob, accountId, slot: 'backup asked for'})
+      return scheduleJob(deps.db, {kind: backupJobName, accountId, slot: 'backup asked for'})
     },
     redirect: (id) => `/jobs/${id}`,
     flash: null,

@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import {clockDriftMs, readJson, trustedNow} from '#lib'
 
-export const makeBackupJob = 'backup.make'
+export const backupJobName = 'backup.make'
 export const backupSubject = 'Backup'
 export const backupMadeEvent = 'backup.file.made'
 
@@ -27,7 +27,7 @@ export async function findLastBackupTime(db: Reader): Promise<string | null> {
 }
 
 /** The path and size of the backups that this installation has made, newest first. */
-export async function recordedBackupFiles(db: Reader, limit?: number): Promise<{file: string; bytes: number}[]> {
+export async function listRecordedBackupFiles(db: Reader, limit?: number): Promise<{file: string; bytes: number}[]> {
   const query = db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
@@ -73,7 +73,7 @@ export async function readTrailFingerprint(db: Reader): Promise<string> {
 export const keyCopiedEvent = 'backup.key.copied'
 
 /** Whether an administrator has said that the key file was copied to another place. */
-export const isKeyCopied = async (db: Reader): Promise<boolean> =>
+export const isKeyFileCopyConfirmed = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('event').select('id').where('type', '=', keyCopiedEvent).limit(1).executeTakeFirst()) !==
   undefined
 

@@ -2,7 +2,7 @@
 import {readdir, stat} from 'node:fs/promises'
 import {join, win32} from 'node:path'
 import type {Deps} from '#core'
-import {hasAllEvents, recordedBackupFiles} from './backup.store.ts'
+import {hasAllEvents, listRecordedBackupFiles} from './backup.store.ts'
 import type {BackupChunk} from './backup.ts'
 import {dateOfBackup} from './retention.ts'
 import {DamagedBackup, isBackupEncryptedWith, readEncryptedBackup} from './sealed-file.ts'
@@ -16,7 +16,9 @@ type Installation = Pick<Deps, 'db' | 'keys'>
  */
 export async function listOwnBackups({db, keys}: Installation, folder: string): Promise<string[]> {
   // The folder may have moved since, even from Windows. `win32.basename` accepts both kinds of separator.
-  const recorded = new Set((await recordedBackupFiles(db)).map(({file, bytes}) => `${win32.basename(file)} ${bytes}`))
+  const recorded = new Set(
+    (await listRecordedBackupFiles(db)).map(({file, bytes}) => `${win32.basename(file)} ${bytes}`),
+  )
   async function isOwn(name: string): Promise<boolean> {
     const file = join(folder, name)
     return recorded.has(`${name} ${(await stat(file)).size}`) && isBackupEncryptedWith(file, keys)

@@ -1,7 +1,7 @@
 // Encrypted one-file backups of the whole database, made nightly or on demand, and their restore.
 import {canSome, hasRole, type Module} from '#core'
 import {runBackupJob} from './backup.job.ts'
-import {backupSubject, makeBackupJob, selectBackupIds} from './backup.store.ts'
+import {backupJobName, backupSubject, selectBackupIds} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
 
 declare module '#core' {
@@ -12,11 +12,11 @@ declare module '#core' {
 
 export {recordBackup} from './backup.job.ts'
 export {
+  backupJobName,
   findFirstEventTime,
   findLastBackupTime,
-  isKeyCopied,
-  makeBackupJob,
-  recordedBackupFiles,
+  isKeyFileCopyConfirmed,
+  listRecordedBackupFiles,
 } from './backup.store.ts'
 export {makeBackup} from './backup.ts'
 export {isEarlierBackup} from './existing-files.ts'
@@ -38,5 +38,5 @@ export const backup: Module = {
       readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? selectBackupIds(db) : null),
     },
   },
-  jobs: {[makeBackupJob]: runBackupJob},
+  jobs: {[backupJobName]: runBackupJob},
 }

@@ -13,14 +13,14 @@ import type {Keys} from '#lib'
 import {dropRestoredUnsentMail} from '#services/mail'
 import {type BackupChunk, type BackupHeader, checkBackup, decodeBackupValue} from './backup.ts'
 import type {BackupProgressListener} from './progress.ts'
-import {DamagedBackup, ForeignBackup, readEncryptedBackup} from './sealed-file.ts'
+import {DamagedBackup, readEncryptedBackup, WrongBackupKeyError} from './sealed-file.ts'
 
 export type RestoreResult = {records: number; attachments: number; madeAt: string}
 
 /** Returns the message key suffix that explains why a backup cannot be restored, or null for an unrelated error. */
 export function classifyRestoreError(error: unknown): string | null {
   if (error instanceof DatabaseNotEmptyError) return 'notEmpty'
-  if (error instanceof ForeignBackup) return 'otherKey'
+  if (error instanceof WrongBackupKeyError) return 'otherKey'
   if (error instanceof LaterVersionError) return 'laterVersion'
   return error instanceof DamagedBackup ? 'damaged' : null
 }

@@ -66,7 +66,7 @@ export async function writeEncryptedBackup(path: string, keys: Keys, pieces: Asy
 }
 
 export class DamagedBackup extends Error {}
-export class ForeignBackup extends Error {}
+export class WrongBackupKeyError extends Error {}
 
 /**
  * Decrypts a backup file and yields its chunks in order.
@@ -90,7 +90,7 @@ export async function* readEncryptedBackup(
       return bytes
     }
     const {salt, key: mark, length} = await readFirstLine(file)
-    if (mark !== keyFingerprint(keys)) throw new ForeignBackup()
+    if (mark !== keyFingerprint(keys)) throw new WrongBackupKeyError()
     place = length
     const key = deriveFileKey(keys, salt)
     const {size} = await file.stat()

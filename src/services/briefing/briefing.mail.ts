@@ -2,7 +2,7 @@
 import {can, type Deps, transact, translator} from '#core'
 import {accountById, findAccountActor} from '#services/accounts'
 import {type JobRunner, scheduleJob} from '#services/jobs'
-import {isMailEnabled, loadMailAddresses, mailLink, queueMail} from '#services/mail'
+import {buildAbsoluteMailUrl, isMailEnabled, loadMailAddresses, queueMail} from '#services/mail'
 import {weekdayOf} from '#thai'
 import type {Panel} from '#web'
 import {briefingPage} from './briefing.page.ts'
@@ -32,7 +32,7 @@ export const mailBriefing: JobRunner = async (deps, run) => {
     const t = translator((await accountById(deps.db, accountId))?.lang === 'en' ? 'en' : 'th')
     const page = await briefingPage(deps, {...run.caller, actor, ability}, t)
     const numbers = page.parts.map(({heading}) => heading).join('\n')
-    const text = `${page.week}\n\n${numbers}\n\n${t('monday.mail.open')}\n${mailLink(deps, '/monday')}`
+    const text = `${page.week}\n\n${numbers}\n\n${t('monday.mail.open')}\n${buildAbsoluteMailUrl(deps, '/monday')}`
     const mail = {to: {accountId}, subject: t('monday.mail.subject', {day}), text, once: `monday ${day}`}
     await transact(deps, run.caller, (tx) => queueMail(tx, deps, mail))
   }

@@ -8,7 +8,7 @@ import {choice} from '#web/fields'
 import {briefingSubscriptionPanel} from './briefing.mail.ts'
 import {briefingPage} from './briefing.page.ts'
 import {saveBriefingSubscription} from './briefing.store.ts'
-import {overviewCards} from './overview.ts'
+import {loadOverviewCards} from './overview.ts'
 
 const overviewPath = '/overview'
 const briefingPath = '/monday'
@@ -50,7 +50,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [{label: title, href: null}],
     lead: t('overview.lead', {year: fiscalYearOf(today), quarter: fiscalQuarterOf(today), today}),
     print: briefingPath,
-    cards: await overviewCards(deps, ctx.state.caller, pageReader),
+    cards: await loadOverviewCards(deps, ctx.state.caller, pageReader),
   })
 }
 

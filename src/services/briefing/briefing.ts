@@ -1,7 +1,7 @@
 // What modules contribute to the governor's briefing, and how much of it fits on one sheet.
 import type {Caller, Deps, Translate} from '#core'
 import type {Message} from '#lib'
-import {textWidth} from '#services/documents'
+import {estimateTextWidthInLetters} from '#services/documents'
 import type {Day} from '#thai'
 
 export const briefingSections = ['sign', 'late', 'risks', 'meetings'] as const
@@ -61,7 +61,8 @@ const interleave = <T>(lists: readonly T[][]): T[] =>
  * Estimates the printed width of a text, in units of one Thai letter. The widest Latin letters count as nearly two
  * units.
  */
-const estimateWidth = (text: string): number => textWidth(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
+const estimateWidth = (text: string): number =>
+  estimateTextWidthInLetters(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
 
 /**
  * Truncates a text so that it fits on two printed lines, allowing for the space lost when a word wraps to the second

@@ -5,7 +5,7 @@ import {isMailEnabled} from '#services/mail'
 import {briefingSubscriptionPanel, mailBriefing} from './briefing.mail.ts'
 
 export {type BriefingContribution, buildOverdueByAgency, literalMessage, maxBriefingLines} from './briefing.ts'
-export {buildOverviewCard, cardIfUnrecorded, type OverviewCard, unrecordedCard} from './overview.ts'
+export {buildNoDataCard, buildNoDataCardIfModuleUnused, buildOverviewCard, type OverviewCard} from './overview.ts'
 
 declare module '#core' {
   interface Permissions {

@@ -1,7 +1,7 @@
 // The cards that modules contribute to the province overview. Each module's own overview page starts with the same
 // cards.
 import {type Caller, type Deps, listEnabledModules, type Reader, type Translate} from '#core'
-import {findUnrecordedPeriod, type RecordSource} from '#services/settings'
+import {findUnrecordedPeriod, type RecordKeepingStartSource} from '#services/settings'
 import type {PageReader} from '#web'
 import type {Chart} from '#web/charts'
 
@@ -31,22 +31,27 @@ const blank = {figure: null, unit: null, isBreach: false, late: null, chart: nul
 export const buildOverviewCard = (content: Heading & Partial<OverviewCard>): OverviewCard => ({...blank, ...content})
 
 /** Builds a card for data that has not been recorded. It shows a dash, because a zero would be read as 'none'. */
-export const unrecordedCard = (heading: Heading, why: string, t: Translate): OverviewCard =>
+export const buildNoDataCard = (heading: Heading, why: string, t: Translate): OverviewCard =>
   buildOverviewCard({...heading, figure: '–', unit: t('setting.records.missing'), note: {label: why, href: null}})
 
 /**
  * Returns a 'not recorded' card to replace an empty card if the office has not yet started keeping the module's
  * records. Otherwise returns null.
  */
-export async function cardIfUnrecorded(db: Reader, source: RecordSource, heading: Heading, {today, t}: PageReader) {
+export async function buildNoDataCardIfModuleUnused(
+  db: Reader,
+  source: RecordKeepingStartSource,
+  heading: Heading,
+  {today, t}: PageReader,
+) {
   const unrecorded = await findUnrecordedPeriod(db, source, {from: today, until: today, today}, t)
-  return unrecorded && unrecordedCard(heading, unrecorded.text, t)
+  return unrecorded && buildNoDataCard(heading, unrecorded.text, t)
 }
 
 /** The display order of the overview's cards, by id. Unlisted cards come last. */
 const order = ['sign', 'cycle', 'engagements', 'findings', 'agreement', 'breaches', 'due', 'matters']
 
-export async function overviewCards(deps: Deps, caller: Caller, reader: PageReader): Promise<OverviewCard[]> {
+export async function loadOverviewCards(deps: Deps, caller: Caller, reader: PageReader): Promise<OverviewCard[]> {
   const cards = (
     await Promise.all(listEnabledModules(deps, caller).map((module) => module.overview?.(deps, reader, caller) ?? []))
   ).flat()

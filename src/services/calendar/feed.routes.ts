@@ -1,11 +1,18 @@
 import {hash} from 'node:crypto'
-import {awaitBriefly, type Caller, type Deps, listEnabledModules, type Module, transact} from '#core'
+import {
+  awaitWriteOrContinueInBackground,
+  type Caller,
+  type Deps,
+  listEnabledModules,
+  type Module,
+  transact,
+} from '#core'
 import {hashToken, notFound} from '#lib'
 import {
   accountById,
   buildAccountActor,
   buildRefusalNotice,
-  publicUrl,
+  getPublicBaseUrl,
   requireSignedInAccount,
   wasSeenRecently,
 } from '#services/accounts'
@@ -49,7 +56,7 @@ async function buildFeed(deps: Deps, token: string, site: string): Promise<strin
   const revision = feed.revision + (digest === feed.digest ? 0 : 1)
   // A failed write is ignored, so the feed is still sent while the database cannot be written.
   if (revision > feed.revision || !feed.usedAt || !wasSeenRecently(feed.usedAt, now))
-    await awaitBriefly(
+    await awaitWriteOrContinueInBackground(
       deps,
       recordFeedUse(deps.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
     )
@@ -60,7 +67,7 @@ async function buildFeed(deps: Deps, token: string, site: string): Promise<strin
 const path = '/account/calendar'
 
 export async function sendCalendarFeed(ctx: Ctx, deps: Deps): Promise<void> {
-  ctx.body = await buildFeed(deps, ctx.params.token ?? '', publicUrl(ctx, deps))
+  ctx.body = await buildFeed(deps, ctx.params.token ?? '', getPublicBaseUrl(ctx, deps))
   ctx.type = 'text/calendar; charset=utf-8'
   ctx.set('X-Robots-Tag', 'noindex')
 }
@@ -76,7 +83,7 @@ export function feedRoutes(router: Routes, deps: Deps): void {
     handle: ({id}, _, {version, ctx}) =>
       transact(deps, callerWithSubmission(ctx), (tx) => createCalendarFeed(tx, id, version)),
     async respond({token}, _, ctx) {
-      const link = `${publicUrl(ctx, deps)}/calendar/${token}.ics`
+      const link = `${getPublicBaseUrl(ctx, deps)}/calendar/${token}.ics`
       show(ctx, deps, 'calendar/feed', await feedPage(ctx, deps, initialFormState, link))
     },
   })

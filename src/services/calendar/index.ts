@@ -1,7 +1,7 @@
 // A feed of each user's meetings, audits and deadlines, to subscribe to in their own calendar app.
 
 import type {Module} from '#core'
-import {accountsWithResetAccess} from '#services/accounts'
+import {listAccountsWithAccessReset} from '#services/accounts'
 import {revokeCalendarFeed} from './feed.actions.ts'
 import {sendCalendarFeed} from './feed.routes.ts'
 
@@ -17,7 +17,7 @@ export const calendar: Module = {
       hears: ['Account'],
       // The feed is revoked for good, so reopening the account does not bring it back.
       async listen(tx, events) {
-        for (const accountId of accountsWithResetAccess(events)) {
+        for (const accountId of listAccountsWithAccessReset(events)) {
           await revokeCalendarFeed(tx, accountId)
           await tx.flush()
         }

@@ -9,8 +9,8 @@ import {
   type Attachment,
   type AttachmentCache,
   buildEnclosureAttachment,
+  formatTitleWithLetterNumber,
   loadStoredAttachment,
-  numberedTitle,
 } from './attachments.ts'
 import type {DispatchContent} from './dispatch.ts'
 
@@ -57,7 +57,10 @@ async function planDocuments(deps: Deps, content: DispatchContent, cache: Attach
     const scan = file && (await loadStoredAttachment(deps, file, cache))
     if (!scan) return 'unreadable'
     room -= scan.bytes.length
-    return {...scan, name: toSafeFileName(`ต้นฉบับ ${numberedTitle(enclosure)}`, extname(scan.name).slice(1))}
+    return {
+      ...scan,
+      name: toSafeFileName(`ต้นฉบับ ${formatTitleWithLetterNumber(enclosure)}`, extname(scan.name).slice(1)),
+    }
   }
   const plan: PlannedDocument[] = []
   for (const enclosure of enclosures) plan.push({enclosure, scan: await scanOf(enclosure)})
@@ -99,11 +102,11 @@ function describeAttachment(planned: PlannedDocument, t: Translate): string {
 }
 
 /** Builds the callout that shows the sender which files will be attached to the email. */
-export async function attachmentsCallout(deps: Deps, content: DispatchContent | null, t: Translate) {
+export async function buildEmailAttachmentsNotice(deps: Deps, content: DispatchContent | null, t: Translate) {
   if (!content?.enclosures.length) return null
   const plan = await planDocuments(deps, content, new Map())
   const lines = [
-    ...plan.map((planned) => `${numberedTitle(planned.enclosure)}: ${describeAttachment(planned, t)}`),
+    ...plan.map((planned) => `${formatTitleWithLetterNumber(planned.enclosure)}: ${describeAttachment(planned, t)}`),
     ...(content.files ?? []).map((file) => readFileName(deps, file)),
   ]
   return {

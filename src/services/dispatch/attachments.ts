@@ -20,7 +20,7 @@ const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([
  * Returns an attachment's title with the official letter number in front, which is how the recipient's records office
  * files it.
  */
-export const numberedTitle = ({title, number}: Enclosure): string =>
+export const formatTitleWithLetterNumber = ({title, number}: Enclosure): string =>
   number && !title.includes(number) ? `${number} ${title}` : title
 
 /** Loads a stored file as an email attachment, or returns null if the file cannot be read. */
@@ -53,7 +53,11 @@ export async function convertEnclosures(
       // The remaining conversions are skipped, because the sender is waiting and they would probably fail too.
       break
     }
-    cache.set(key, {name: toSafeFileName(numberedTitle(enclosure), 'pdf'), type: 'application/pdf', bytes: pdf})
+    cache.set(key, {
+      name: toSafeFileName(formatTitleWithLetterNumber(enclosure), 'pdf'),
+      type: 'application/pdf',
+      bytes: pdf,
+    })
   }
   return cache
 }
@@ -68,7 +72,7 @@ export async function buildEnclosureAttachment(
   cache: AttachmentCache,
 ): Promise<Attachment> {
   const key = cacheKey(enclosure)
-  const name = toSafeFileName(numberedTitle(enclosure))
+  const name = toSafeFileName(formatTitleWithLetterNumber(enclosure))
   const attachment = cache.get(key) ?? {name, type: wordMediaType, bytes: await convertEnclosureToWord(deps, enclosure)}
   cache.set(key, attachment)
   return attachment

@@ -14,7 +14,7 @@ export async function deleteRecordDispatches(db: Writer, subject: string, ids: s
  * Deletes the content of a record's emails, because it contains text that has since been redacted. Queued emails then
  * fail, and their sender is notified.
  */
-export async function stopDispatches(db: Writer, id: string): Promise<void> {
+export async function deleteRecordEmailContent(db: Writer, id: string): Promise<void> {
   const ids = db.selectFrom('dispatch').select('id').where('subjectId', '=', id)
   await db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute()
 }

@@ -15,7 +15,7 @@ import {
 import {findAccountActor} from '#services/accounts'
 import {buildIcsInvitation} from '#services/calendar'
 import {scheduleJob} from '#services/jobs'
-import {cancelQueuedMail, isMailEnabled, loadMailAddresses, mailLink, queueMail} from '#services/mail'
+import {buildAbsoluteMailUrl, cancelQueuedMail, isMailEnabled, loadMailAddresses, queueMail} from '#services/mail'
 import {buildMailAttachments, removeSecretEnclosures} from './attachment-plan.ts'
 import {type AttachmentCache, convertEnclosures} from './attachments.ts'
 import {type Delivery, insertDispatch, listRecordDeliveries, updateDispatchStatus} from './dispatch.store.ts'
@@ -199,7 +199,7 @@ const buildMailText = (
     subject,
     text,
     attachmentCount > 0 && thai('dispatch.text.enclosed', {count: attachmentCount}),
-    signsIn && href && `${thai('dispatch.text.open')}\n${mailLink(deps, href)}`,
+    signsIn && href && `${thai('dispatch.text.open')}\n${buildAbsoluteMailUrl(deps, href)}`,
     thai('dispatch.text.sender', {sender}),
   ]
     .filter(Boolean)

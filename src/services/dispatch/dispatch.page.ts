@@ -21,7 +21,10 @@ export const isDeliveryOfEdition = (delivery: Delivery, {label, edition}: Outgoi
   delivery.label === label && delivery.edition === edition
 
 /** The last mail to each recipient of a document. */
-export const lastDeliveries = (deliveries: readonly Delivery[], {name}: OutgoingDocument): Delivery[] => [
+export const listLatestDeliveryPerRecipient = (
+  deliveries: readonly Delivery[],
+  {name}: OutgoingDocument,
+): Delivery[] => [
   ...new Map(
     deliveries
       .filter(({paper}) => paper === name)
@@ -59,7 +62,7 @@ export const dispatchPanels: PanelLoader = async (deps, caller, of, lang) => {
   if (documents.length === 0) return []
   const t = translator(lang)
   const rows = documents.map((paper) => {
-    const last = lastDeliveries(deliveries, paper)
+    const last = listLatestDeliveryPerRecipient(deliveries, paper)
     const behind = last.filter((delivery) => isQueuedOrSent(delivery) && !isDeliveryOfEdition(delivery, paper)).length
     const sent = last.filter(
       (delivery) => getDeliveryStatus(delivery) === 'sent' && isDeliveryOfEdition(delivery, paper),
@@ -81,7 +84,7 @@ const shownForMs = 14 * 86_400_000
 const delayWarningMs = 3_600_000
 
 /** Tasks for the sender's mail that failed, or has waited for an hour. */
-export const dispatchTasks: ReadTasks = async ({db, clock, modules}, {actor, ability}) => {
+export const listUndeliveredEmailTasks: ReadTasks = async ({db, clock, modules}, {actor, ability}) => {
   const ago = (ms: number) => addMs(clock.now(), -ms)
   const deliveries = (await listUndeliveredDispatches(db, {senderId: actor.accountId, since: ago(shownForMs)})).filter(
     (delivery) =>

@@ -5,7 +5,7 @@ import {loadMailAddresses} from '#services/mail'
 import {sealTrail} from '#services/seals'
 import {type Ctx, callerWithSubmission, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
 import {optionalText, optionalTickedValues} from '#web/fields'
-import {attachmentsCallout, removeSecretEnclosures} from './attachment-plan.ts'
+import {buildEmailAttachmentsNotice, removeSecretEnclosures} from './attachment-plan.ts'
 import {
   dispatchVersionStamp,
   preparePdfs,
@@ -14,7 +14,7 @@ import {
   sendDocumentByMail,
   withdrawDispatch,
 } from './dispatch.actions.ts'
-import {deliveryRow, isDeliveryOfEdition, lastDeliveries} from './dispatch.page.ts'
+import {deliveryRow, isDeliveryOfEdition, listLatestDeliveryPerRecipient} from './dispatch.page.ts'
 import {type Delivery, isQueuedOrSent, listRecordDeliveries} from './dispatch.store.ts'
 import {type DispatchRecordRef, dispatchPath, dispatchWithdrawalPath} from './dispatch.ts'
 
@@ -46,7 +46,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     },
     async values({read}) {
       const {paper, links, options} = await read()
-      const reached = lastDeliveries(links, paper).filter(isQueuedOrSent)
+      const reached = listLatestDeliveryPerRecipient(links, paper).filter(isQueuedOrSent)
       return {
         accounts: options
           .map(({value}) => value)
@@ -63,7 +63,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       return {
         above: [{label: (await kind?.names?.(deps.db, [id], ctx.state.lang))?.get(id) ?? label, href: back}],
         lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
-        callout: await attachmentsCallout(deps, removeSecretEnclosures(await paper.contentFor(null)), t),
+        callout: await buildEmailAttachmentsNotice(deps, removeSecretEnclosures(await paper.contentFor(null)), t),
         verb: t('dispatch.send'),
         back,
         hidden: [{name: 'stand', value: dispatchVersionStamp(paper, links)}],

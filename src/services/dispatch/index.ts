@@ -3,11 +3,11 @@
 import type {Module} from '#core'
 import {isMailEnabled} from '#services/mail'
 import {defineTaskSource} from '#services/tasks'
-import {dispatchPanels, dispatchTasks} from './dispatch.page.ts'
+import {dispatchPanels, listUndeliveredEmailTasks} from './dispatch.page.ts'
 import {dispatchTrackingJob} from './dispatch.ts'
 import {trackDispatches} from './track-delivery.ts'
 
-export {deleteRecordDispatches, stopDispatches} from './cleanup.store.ts'
+export {deleteRecordDispatches, deleteRecordEmailContent} from './cleanup.store.ts'
 export {listRecipientsByRole, listRecordDeliveries} from './dispatch.store.ts'
 export {type DispatchContent, type DispatchSource, dispatchPath, type OutgoingDocument} from './dispatch.ts'
 
@@ -18,6 +18,6 @@ export const dispatch: Module = {
     isMailEnabled(deps) && deps.modules.some(({dispatches}) => dispatches?.[of.subject])
       ? dispatchPanels(deps, caller, of, lang)
       : [],
-  tasks: [defineTaskSource((_, deps) => isMailEnabled(deps), dispatchTasks)],
+  tasks: [defineTaskSource((_, deps) => isMailEnabled(deps), listUndeliveredEmailTasks)],
   jobs: {[dispatchTrackingJob]: trackDispatches},
 }

@@ -3,7 +3,7 @@
 
 import {
   type Ability,
-  anyTable,
+  asUntypedDatabase,
   cached,
   lockRow,
   type Reader,
@@ -15,7 +15,7 @@ import {
 } from '#core'
 import {shortIdCode} from '#lib'
 import type {Day} from '#thai'
-import {type Disposable, extractRowTexts} from './disposable.ts'
+import {type DisposableRecordType, extractRowTexts} from './disposable.ts'
 
 declare module '#core' {
   interface Database {
@@ -39,12 +39,12 @@ type Kind<Row> = {
   clear(tx: Tx, row: Row): Promise<StatisticsScope>
 }
 
-export function defineDeletingDisposable<T extends TableName>(
+export function defineDisposalByDeletion<T extends TableName>(
   table: T,
   {subject, ...kind}: Kind<RowOf<T>>,
-): Disposable {
+): DisposableRecordType {
   const all = (db: Reader) =>
-    anyTable(db)
+    asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .selectAll()
   const seen = (db: Reader, ability: Ability) => all(db).where(visible(ability, 'read', subject, table))
@@ -77,7 +77,7 @@ export function defineDeletingDisposable<T extends TableName>(
       const row = await lock(tx, id)
       if (!row) throw new Error(`${subject} ${id} is not there`)
       const left = {...(await kind.clear(tx, row)), id, subject, destroyedOn: tx.today}
-      await anyTable(tx.db)
+      await asUntypedDatabase(tx.db)
         .deleteFrom(table as 'any')
         .where('id', '=', id)
         .execute()

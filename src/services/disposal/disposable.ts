@@ -19,7 +19,7 @@ export type DisposableContent = {id: string; ids: string[]; words: (string | nul
 export const extractRowTexts = (row: object): string[] =>
   Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
-export type Disposable = {
+export type DisposableRecordType = {
   subject: Subject
   /**
    * Lists the records that were closed on or before `until`, have not been destroyed, and that the user may read,
@@ -47,6 +47,6 @@ export type Disposable = {
 declare module '#core' {
   interface Module {
     /** The types of record that the module can destroy, keyed as in `rules/parameters/retention.json`. */
-    disposables?: Record<string, () => Promise<Disposable>>
+    disposables?: Record<string, () => Promise<DisposableRecordType>>
   }
 }

@@ -4,9 +4,9 @@
 export {showDeletedRecord, showDestroyedRecord} from './deleted.page.ts'
 export {
   countDeletedInYear,
-  defineDeletingDisposable,
+  defineDisposalByDeletion,
   findDeletionMarker,
   findFirstYearWithDeletions,
 } from './deleted.store.ts'
-export {type Disposable, type DisposableContent, type EndedRecord, extractRowTexts} from './disposable.ts'
+export {type DisposableContent, type DisposableRecordType, type EndedRecord, extractRowTexts} from './disposable.ts'
 export {assertRecordUnused, wipeEventPayloads, wipeServiceData} from './wipe.store.ts'

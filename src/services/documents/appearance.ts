@@ -7,7 +7,7 @@ import {type Ctx, show} from '#web'
 import {emblemRecord} from './emblem/emblem.store.ts'
 import {withSignerNotes} from './layout/signer-notes.ts'
 import {blankStationery, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
-import {type DocumentNote, type DocumentSheet, sendSheet, wantsDocumentModel} from './show-document.ts'
+import {type DocumentNote, type DocumentViewAndModel, sendSheet, wantsDocumentModel} from './show-document.ts'
 
 export type DocumentAppearance = {stationery: typeof blankStationery; thaiDigits: boolean}
 
@@ -32,7 +32,7 @@ export async function reconstructAppearance(db: Reader, day: Day): Promise<Docum
 export async function showWithAppearance(
   ctx: Ctx,
   deps: Deps,
-  sheet: DocumentSheet,
+  sheet: DocumentViewAndModel,
   appearance: DocumentAppearance,
   notes: DocumentNote[],
 ) {

@@ -3,7 +3,7 @@
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {archiveIssuedDocument} from './issued.ts'
-import {documentTemplates} from './template.ts'
+import {loadDocumentTemplates} from './template.ts'
 
 const batchSize = 20
 
@@ -14,7 +14,7 @@ const batchSize = 20
 export const archiveEarlierDocuments: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let archived = 0
-  const forms = await documentTemplates(deps)
+  const forms = await loadDocumentTemplates(deps)
   const {only} = (run.payload ?? {}) as {only?: string[]}
   for (const form of forms.filter(({name}) => only?.includes(name) ?? true))
     for (let after = ''; ; ) {

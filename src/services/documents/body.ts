@@ -58,7 +58,7 @@ export const toDocumentView = ({blocks, attached, ...document}: DocumentBody) =>
 })
 
 /** Returns a block as plain text, with one line for each row or item. */
-export function linesOfBlock(block: DocumentBlock): string[] {
+export function blockToPlainLines(block: DocumentBlock): string[] {
   if (block.kind === 'table') return block.rows.map((row) => row.map(({text}) => text).join(' · '))
   if (block.kind === 'facts') return block.rows.map(({label, value}) => `${label} ${value}`)
   if (block.kind === 'list') return block.items.map(({marker, text}) => `${marker} ${text}`)

@@ -18,7 +18,7 @@ const specialWidths: [signs: RegExp, width: number][] = [
 ]
 
 /** The width of a text in letters. */
-export const textWidth = (text: string): number =>
+export const estimateTextWidthInLetters = (text: string): number =>
   specialWidths.reduce(
     (sum, [signs, width]) => sum + (text.match(signs)?.length ?? 0) * (width - 1),
     text.replace(marks, '').length,
@@ -35,7 +35,7 @@ const numbers = /[(-]?[\d๐-๙](?:[\d๐-๙,./:-]{0,18}[\d๐-๙])?[%).,:]{0
 
 const maxTextWidth = (texts: Iterable<string>): number => {
   let most = 0
-  for (const text of texts) most = Math.max(most, textWidth(text))
+  for (const text of texts) most = Math.max(most, estimateTextWidthInLetters(text))
   return most
 }
 
@@ -49,7 +49,7 @@ const longestNumber = (texts: readonly string[]): number =>
 const minReadableWidth = 4
 
 /** The width, in letters, that a table needs so that no number is broken. */
-export const minTableWidth = (columns: TableTexts['columns']): number =>
+export const calculateMinTableWidth = (columns: TableTexts['columns']): number =>
   columns.reduce(
     (sum, texts) =>
       sum + Math.max(minColumnWidth, longestNumber(texts), Math.min(minReadableWidth, maxTextWidth(texts))),
@@ -64,7 +64,12 @@ export type TableTexts = {columns: readonly (readonly string[])[]; figures: read
  * need it. All measures share one unit; `letter` is the usual width of a letter, `padding` what a cell adds to its
  * text.
  */
-export function columnWidths({columns, figures}: TableTexts, width: number, letter: number, padding: number): number[] {
+export function calculateColumnWidths(
+  {columns, figures}: TableTexts,
+  width: number,
+  letter: number,
+  padding: number,
+): number[] {
   const widthFor = (letters: number) => Math.max(minColumnWidth, letters) * letter + padding
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))

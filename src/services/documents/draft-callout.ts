@@ -5,7 +5,7 @@ import {wordingPath} from './paths.ts'
  * Builds the notice shown on forms that submit a document for approval or give it a number. It links to the wording
  * editor and to the print view of the draft.
  */
-export const draftCallout = (t: Translate, name: string, subjectId: string, printHref?: string) => ({
+export const buildDraftLinksNotice = (t: Translate, name: string, subjectId: string, printHref?: string) => ({
   tone: 'info',
   title: t('wording.beforeSigning'),
   text: null,

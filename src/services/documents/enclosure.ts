@@ -3,20 +3,20 @@ import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
 import {childElements, type DocumentElement, getNodeText, hasClass, hasSecrecyMark} from './elements.ts'
 import {readArchivedModel} from './frozen-content.ts'
-import {buildDocumentImprint, type Imprint} from './imprint.ts'
+import {buildDocumentVerificationMark, type DocumentVerificationMark} from './imprint.ts'
 import {listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
-import {blankStationery, defaultsToThaiDigits, printableSheet, renderSheet} from './layout/stationery.ts'
+import {blankStationery, defaultsToThaiDigits, prepareDocumentForOutput, renderSheet} from './layout/stationery.ts'
 import {findSignedOriginal} from './original/original.store.ts'
-import {canOpenEditionScan, extractRegistryNumbers, withOriginalFacts} from './original/original.ts'
+import {addRegistryNumberAndSignerRemark, canOpenEditionScan, extractRegistryNumbers} from './original/original.ts'
 import {escapeSheetText, parseSheet} from './sheet-html.ts'
 import {buildOfficeWordFile, type DocumentPage} from './show-document.ts'
-import {documentTemplates} from './template.ts'
-import {fillPassages, listWithheldPassages, type PassageValues, redactPassages} from './withheld.ts'
+import {loadDocumentTemplates} from './template.ts'
+import {fillRestrictedPassages, listWithheldPassages, type RestrictedPassageTexts, redactPassages} from './withheld.ts'
 
 export type Enclosure = {
   title: string
   main: DocumentElement
-  imprint?: Imprint | null
+  imprint?: DocumentVerificationMark | null
   issuedOn?: Day
   /** The document's registry number and urgency marking, as printed in its letterhead. */
   number?: string | undefined
@@ -47,7 +47,7 @@ export async function loadLastEditionModel<Model>(db: Reader, kind: string, id: 
   return edition === 0 ? null : (readArchivedModel((await loadDocumentEdition(db, kind, id, edition)).model) as Model)
 }
 
-type EnclosureOptions = {may?: (what: string) => boolean; fill?: PassageValues; withSeal?: boolean}
+type EnclosureOptions = {may?: (what: string) => boolean; fill?: RestrictedPassageTexts; withSeal?: boolean}
 
 /**
  * Loads the latest edition of an issued document as an enclosure. A withheld passage appears only if `may` allows it or
@@ -61,14 +61,14 @@ export async function loadIssuedEnclosure(
 ): Promise<Enclosure> {
   const row = await loadDocumentEdition(deps.db, kind, id, await findLastEditionNumber(deps.db, kind, id))
   const {title} = readArchivedModel(row.model) as DocumentPage
-  const sheet = fillPassages(row.sheet, fill, escapeSheetText)
+  const sheet = fillRestrictedPassages(row.sheet, fill, escapeSheetText)
   const original = await findSignedOriginal(deps.db, row.id)
-  const main = withOriginalFacts(parseSheet(redactPassages(sheet, may)), original)
-  const template = (await documentTemplates(deps)).find(({name}) => name === kind)
+  const main = addRegistryNumberAndSignerRemark(parseSheet(redactPassages(sheet, may)), original)
+  const template = (await loadDocumentTemplates(deps)).find(({name}) => name === kind)
   const isPrivate = !template || !canOpenEditionScan(template, row, null)
-  const imprint = await buildDocumentImprint(deps, row, main, {site: deps.config.mail?.site, withSeal})
+  const imprint = await buildDocumentVerificationMark(deps, row, main, {site: deps.config.mail?.site, withSeal})
   return {
-    title: redactPassages(fillPassages(title, fill), may),
+    title: redactPassages(fillRestrictedPassages(title, fill), may),
     main,
     imprint,
     issuedOn: row.issuedOn,
@@ -92,5 +92,5 @@ export const renderEnclosure = (deps: Pick<Deps, 'render'>, view: string, model:
 /** Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. */
 export async function convertEnclosureToWord(deps: Deps, {title, main, imprint, issuedOn}: Enclosure): Promise<Buffer> {
   const thaiDigits = await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today())
-  return buildOfficeWordFile(deps, await printableSheet(deps, main, thaiDigits), title, imprint)
+  return buildOfficeWordFile(deps, await prepareDocumentForOutput(deps, main, thaiDigits), title, imprint)
 }

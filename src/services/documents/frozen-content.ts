@@ -15,4 +15,4 @@ export const readArchivedModel = frozenJsonReader(
 )
 
 /** Reads the number of a letter from its archived view model. */
-export const readArchivedLetter = frozenJsonReader('archived letter', z.object({letter: z.string().nullish()}))
+export const parseArchivedLetterNumber = frozenJsonReader('archived letter', z.object({letter: z.string().nullish()}))

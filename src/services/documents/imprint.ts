@@ -2,13 +2,13 @@
 // and a hash of the audit trail. They are added when the document is shown and are not archived with it.
 import {type Deps, translator} from '#core'
 import {qrPicture} from '#lib'
-import {getCoveringSealLine} from '#services/seals'
+import {getPrintableTrailSeal} from '#services/seals'
 import {readSetting} from '#services/settings'
 import {deriveVerificationCode, documentVerificationPath} from './check-code.ts'
 import {type DocumentElement, hasSecrecyMark} from './elements.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 
-export type Imprint = {lines: string[]; check: {qr: string; href: string} | null}
+export type DocumentVerificationMark = {lines: string[]; check: {qr: string; href: string} | null}
 
 const thai = translator('th')
 
@@ -16,22 +16,22 @@ const thai = translator('th')
  * Builds the margin line that quotes an audit trail seal, which is a hash of all events up to some point. It uses the
  * seal that covers the document or event with this ID, and returns null if there is none.
  */
-export async function buildSealImprint(deps: Deps, id: string): Promise<Imprint | null> {
-  const seal = await getCoveringSealLine(deps, id)
+export async function buildAuditHashMark(deps: Deps, id: string): Promise<DocumentVerificationMark | null> {
+  const seal = await getPrintableTrailSeal(deps, id)
   return seal ? {lines: [thai('print.seal', {seal})], check: null} : null
 }
 
 type ImprintOptions = {site: string | undefined; withSeal: boolean}
 
-export async function buildDocumentImprint(
+export async function buildDocumentVerificationMark(
   deps: Deps,
   row: IssuedDocumentTable,
   main: DocumentElement,
   {site, withSeal}: ImprintOptions,
-): Promise<Imprint | null> {
+): Promise<DocumentVerificationMark | null> {
   // A document that was reconstructed later gets no imprint, because it may differ from what was issued.
   if (row.afterwards === 1) return null
-  const seal = withSeal ? await buildSealImprint(deps, row.id) : null
+  const seal = withSeal ? await buildAuditHashMark(deps, row.id) : null
   // A confidential document gets no QR code, which would invite photographs and confirm a leaked copy as genuine.
   if (!site || hasSecrecyMark(main) || (await readSetting(deps.db, 'office.paperCode', deps.clock.today())) === 'off')
     return seal

@@ -6,23 +6,23 @@ import {showDocumentVerification} from './check.routes.ts'
 import {documentVerificationPath} from './check-code.ts'
 import {emblemRecordIds} from './emblem/emblem.store.ts'
 import {emblemPath} from './paths.ts'
-import {officeWordingIds} from './wording/wording.store.ts'
+import {selectDefaultWordingIds} from './wording/wording.store.ts'
 
 export {qrPicture} from '#lib'
 export {type DocumentAppearance, readAppearance, reconstructAppearance, showWithAppearance} from './appearance.ts'
 export {
+  blockToPlainLines,
   type DocumentBlock,
   type DocumentBody,
   type DocumentCell,
   documentBlockSchema,
   documentBodySchema,
-  linesOfBlock,
   readDocumentBody,
   toBlockViews,
   toDocumentView,
 } from './body.ts'
-export {textWidth} from './column-widths.ts'
-export {draftCallout} from './draft-callout.ts'
+export {estimateTextWidthInLetters} from './column-widths.ts'
+export {buildDraftLinksNotice} from './draft-callout.ts'
 export {
   convertEnclosureToWord,
   type Enclosure,
@@ -32,22 +32,22 @@ export {
   loadLastEditionModel,
   renderEnclosure,
 } from './enclosure.ts'
-export {readArchivedLetter, readArchivedModel, readSignatureLines} from './frozen-content.ts'
-export {buildSealImprint} from './imprint.ts'
+export {parseArchivedLetterNumber, readArchivedModel, readSignatureLines} from './frozen-content.ts'
+export {buildAuditHashMark} from './imprint.ts'
 export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
 export {archiveIssuedDocument, showIssuedDocument} from './issued.ts'
 export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayout} from './layout/stationery.ts'
 export {attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
 export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'
-export {deleteOriginal, findSignedOriginal, unarchivedKind} from './original/original.store.ts'
-export {duplicateNumberQuestions} from './original/original.ts'
+export {deleteOriginal, findSignedOriginal, unarchivedDocumentType} from './original/original.store.ts'
+export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
 export {
-  archivedMemorandumId,
+  findArchivedMemorandumId,
   findRegistryNumber,
   findSignerChanges,
   type OriginalRegistration,
-  registerOriginal,
+  saveRegistryNumberAndSignerChanges,
   takesRegistryNumber,
 } from './original/registration.ts'
 export {originalPath, wordingPath} from './paths.ts'
@@ -55,7 +55,7 @@ export {parseSheet, serialiseSheet} from './sheet-html.ts'
 export {
   buildOfficeWordFile,
   type DocumentNote,
-  type DocumentSheet,
+  type DocumentViewAndModel,
   showCombinedDocuments,
   showDocument,
   showDraftDocument,
@@ -65,20 +65,20 @@ export {
 export {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 export {listSignedCopies} from './signed-copy/signed-copy.store.ts'
 export {
-  type Authorship,
   applyWording,
   type BuiltDocument,
+  type DocumentAuthorAccess,
   type DocumentTemplate,
   type NamedEntity,
   type RequireAuthor,
 } from './template.ts'
-export {fillModelPassages, markWithheld, redactModelPassages, redactPassages} from './withheld.ts'
-export {rewordedBody} from './wording/current-wording.ts'
+export {fillRestrictedPassagesInModel, markWithheld, redactModelPassages, redactPassages} from './withheld.ts'
+export {loadBodyWithCustomWording} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
-export {createAmountWithholder} from './wording/typed-facts.ts'
+export {createRestrictedAmountMarker} from './wording/typed-facts.ts'
 export {copyWording} from './wording/wording.actions.ts'
 export {findCustomWording} from './wording/wording.store.ts'
-export {type PlaceholderValue, shippedBody, type Wording} from './wording/wording.ts'
+export {buildBodyFromStandardWording, type PlaceholderValue, type Wording} from './wording/wording.ts'
 
 export const documents: Module = {
   name: 'documents',
@@ -91,7 +91,7 @@ export const documents: Module = {
     },
     DocumentWording: {
       label: 'wording.version.office',
-      readable: (db, ability) => (canSome(ability, 'read', 'Setting') ? officeWordingIds(db) : null),
+      readable: (db, ability) => (canSome(ability, 'read', 'Setting') ? selectDefaultWordingIds(db) : null),
     },
   },
   publicRoutes(router, deps) {

@@ -8,7 +8,7 @@ import type {Day} from '#thai'
 import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
 import {newElement} from './elements.ts'
 import {readArchivedModel} from './frozen-content.ts'
-import {buildDocumentImprint} from './imprint.ts'
+import {buildDocumentVerificationMark} from './imprint.ts'
 import {type EditionSummary, insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
 import {insertPageMark} from './layout/draft-mark.ts'
 import {hasSameContent} from './layout/same-content.ts'
@@ -23,7 +23,12 @@ import {
 } from './layout/stationery.ts'
 import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
 import {copyOriginal, findSignedOriginal} from './original/original.store.ts'
-import {canOpenEditionScan, isRewordable, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
+import {
+  addRegistryNumberAndSignerRemark,
+  canOpenEditionScan,
+  isRewordable,
+  modelWithRegistryNumber,
+} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
 import {type DocumentPeriod, periodLabel} from './period.ts'
 import {escapeSheetText, parseSheet, serialiseSheet} from './sheet-html.ts'
@@ -38,7 +43,13 @@ import {
 import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {applyWording, type DocumentTemplate, nullIfRefused, readNamedRecords} from './template.ts'
-import {fillModelPassages, fillPassages, type PassageValues, redactModelPassages, redactPassages} from './withheld.ts'
+import {
+  fillRestrictedPassages,
+  fillRestrictedPassagesInModel,
+  type RestrictedPassageTexts,
+  redactModelPassages,
+  redactPassages,
+} from './withheld.ts'
 
 type IssueOptions = {
   on: Day
@@ -98,7 +109,7 @@ export async function archiveIssuedDocument(
 type ShowIssuedOptions = {
   /** Whether the reader may read a withheld passage. */
   may?: (what: string) => boolean
-  fill?: PassageValues
+  fill?: RestrictedPassageTexts
   /** If true, a new edition is being drafted, and the draft is shown unless an archived edition is requested. */
   drafting?: boolean
   /** If true, the document has been submitted and will be signed as it is, so it has no draft mark. */
@@ -151,7 +162,7 @@ export async function showIssuedDocument(
   const editions = (await listDocumentEditions(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
   const shown = (model: DocumentPage) =>
     redactModelPassages(
-      fillModelPassages({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill),
+      fillRestrictedPassagesInModel({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill),
       may,
     )
   const requested = Number(parseQueryParams(ctx).edition)
@@ -199,12 +210,12 @@ export async function showIssuedDocument(
     ...(author?.stage === 'unsigned' && (await isRewordable(deps.db, author.stage, editions.at(-1))) ? [reword] : []),
     ...(author && canOpenEditionScan(form, row, author) ? [recordOriginal] : []),
   ]
-  const main = withOriginalFacts(
-    parseSheet(redactPassages(fillPassages(row.sheet, fill, escapeSheetText), may)),
+  const main = addRegistryNumberAndSignerRemark(
+    parseSheet(redactPassages(fillRestrictedPassages(row.sheet, fill, escapeSheetText), may)),
     original,
   )
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
-  const imprint = await buildDocumentImprint(deps, row, main, {site, withSeal})
+  const imprint = await buildDocumentVerificationMark(deps, row, main, {site, withSeal})
   const {issuedOn} = row
   const stamped = stamp ? insertPageMark(main, newElement('p', 'draft-mark', stamp)) : main
   await sendSheet(ctx, deps, withSignerNotes(stamped, notes, true), model, {notes, imprint, actions, issuedOn})

@@ -4,14 +4,14 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, parseQueryParams, show, translatorFor, wantsJson} from '#web'
 import {childElements, type DocumentElement, type DocumentNode, hasSecrecyMark, pageBreak} from './elements.ts'
-import type {Imprint} from './imprint.ts'
+import type {DocumentVerificationMark} from './imprint.ts'
 import {hasSignatureLine, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
-import {withOwnPageNumbers} from './layout/page-numbers.ts'
+import {restartPageNumbersPerDocument} from './layout/page-numbers.ts'
 import {type DocumentNote, withSignerNotes} from './layout/signer-notes.ts'
 import {
   blankStationery,
   defaultsToThaiDigits,
-  printableSheet,
+  prepareDocumentForOutput,
   readStationery,
   renderSheet,
 } from './layout/stationery.ts'
@@ -67,7 +67,7 @@ export async function showDocument<Model extends DocumentPage>(
   view: string,
   model: Model,
   notes: DocumentNote[] = [],
-  imprint: Imprint | null = null,
+  imprint: DocumentVerificationMark | null = null,
 ) {
   await sendDocument(ctx, deps, view, model, {notes, imprint})
 }
@@ -87,19 +87,19 @@ export async function showDraftDocument<Model extends DocumentPage>(
 }
 
 /** A document before it is rendered. */
-export type DocumentSheet = {view: string; model: DocumentPage}
+export type DocumentViewAndModel = {view: string; model: DocumentPage}
 
 /** Like `showDocument` for the first sheet; the others follow it, each on a new page, and no page is numbered. */
 export async function showCombinedDocuments(
   ctx: Ctx,
   deps: Deps,
-  sheets: readonly [DocumentSheet, ...DocumentSheet[]],
+  sheets: readonly [DocumentViewAndModel, ...DocumentViewAndModel[]],
   notes: DocumentNote[] = [],
 ) {
   const [{view, model}, ...others] = sheets
   if (others.length === 0 || wantsDocumentModel(ctx)) return showDocument(ctx, deps, view, model, notes)
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const read = (sheet: DocumentSheet) => renderSheet(deps, sheet.view, sheet.model, stationery)
+  const read = (sheet: DocumentViewAndModel) => renderSheet(deps, sheet.view, sheet.model, stationery)
   const main = withSignerNotes(read(sheets[0]), notes)
   main.classes.push('together')
   for (const other of others) {
@@ -123,7 +123,7 @@ type Extras = {
   /** Whether to use Thai digits by default, as stored with the document. It overrides the office's setting. */
   thaiDigits?: boolean
   notes: DocumentNote[]
-  imprint?: Imprint | null
+  imprint?: DocumentVerificationMark | null
   /** Links to the forms that this reader may use on the document. */
   actions?: {label: string; href: string}[]
 }
@@ -163,7 +163,7 @@ export async function sendSheet(
   const {as, digits} = parseQueryParams(ctx)
   const thaiByDefault = thaiDigits ?? (await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
-  const printable = await printableSheet(deps, main, thai)
+  const printable = await prepareDocumentForOutput(deps, main, thai)
   // A confidential document gets a neutral title, because its real title may contain an accusation and would remain in
   // the browser history and downloads folder.
   const title = hasSecrecyMark(main) ? (model.secretTitle ?? secretTitle) : model.title
@@ -178,7 +178,7 @@ export async function sendSheet(
     }
     const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
     ctx.type = 'html'
-    ctx.body = replaceSheetInPage(page, addCellLabels(withOwnPageNumbers(printable)))
+    ctx.body = replaceSheetInPage(page, addCellLabels(restartPageNumbersPerDocument(printable)))
     return
   }
   const file = await buildOfficeWordFile(deps, printable, title, imprint)
@@ -192,7 +192,7 @@ export async function buildOfficeWordFile(
   {db, clock}: Deps,
   main: DocumentElement,
   title: string,
-  imprint: Imprint | null = null,
+  imprint: DocumentVerificationMark | null = null,
 ): Promise<Buffer> {
   const word = await import('./word/word.ts')
   return word.buildWordFile(main, title, await readSetting(db, 'office.typeface', clock.today()), imprint)

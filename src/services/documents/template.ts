@@ -9,8 +9,8 @@ import {listDocumentEditions, type UnarchivedDocument} from './issued.store.ts'
 import type {DocumentPeriod} from './period.ts'
 import type {DocumentPage} from './show-document.ts'
 import type {ClosingBalance} from './tables.ts'
-import type {PassageValues} from './withheld.ts'
-import {rewordedBody} from './wording/current-wording.ts'
+import type {RestrictedPassageTexts} from './withheld.ts'
+import {loadBodyWithCustomWording} from './wording/current-wording.ts'
 import type {Wording} from './wording/wording.ts'
 
 /** A person or unit that a document names. `kind` is the record's permission subject name. */
@@ -32,7 +32,7 @@ export type BuiltDocument<Model extends DocumentPage = DocumentPage> = {
 }
 
 /** An author's current rights and restrictions on a document. */
-export type Authorship = {
+export type DocumentAuthorAccess = {
   /** The record whose history shows changes to the document. */
   record: {subject: string; subjectId: string; unitId: string | null}
   /** The page that shows the document. */
@@ -47,7 +47,7 @@ export type Authorship = {
   stage: 'draft' | 'unsigned' | 'frozen'
   /** Whether the author may read a withheld passage. By default the author may read none. */
   may?: (passage: string) => boolean
-  fill?: PassageValues
+  fill?: RestrictedPassageTexts
   /** Further rules for a typed wording and for the signer's changes, such as that neither names a petitioner. */
   checkText?: (text: string, asDefault?: boolean) => Message[]
   /**
@@ -76,7 +76,7 @@ export type Authorship = {
  * Checks that the caller is an author of the document, and returns the author's rights.
  * @throws Refusal not-found or forbidden otherwise
  */
-export type RequireAuthor = (deps: Deps, db: Reader, caller: Caller, subjectId: string) => Promise<Authorship>
+export type RequireAuthor = (deps: Deps, db: Reader, caller: Caller, subjectId: string) => Promise<DocumentAuthorAccess>
 
 /** A kind of document that is issued. */
 export type DocumentTemplate = {
@@ -128,7 +128,7 @@ declare module '#core' {
   }
 }
 
-export const documentTemplates = async ({modules}: Pick<Deps, 'modules'>): Promise<DocumentTemplate[]> =>
+export const loadDocumentTemplates = async ({modules}: Pick<Deps, 'modules'>): Promise<DocumentTemplate[]> =>
   (await Promise.all(modules.map((module) => module.issuedDocuments?.() ?? []))).flat()
 
 /**
@@ -153,7 +153,7 @@ export async function applyWording<D extends BuiltDocument>(
   const {wording, requestId, model} = drawn
   if (!wording) return drawn
   const [first] = await listDocumentEditions(db, name, subjectId)
-  const body = await rewordedBody(db, wording, subjectId, {requestId, firstEditionId: first?.id})
+  const body = await loadBodyWithCustomWording(db, wording, subjectId, {requestId, firstEditionId: first?.id})
   if (!body) return drawn
   // Some models repeat the opening and closing paragraphs outside `document` for API clients, so those copies are
   // updated too.

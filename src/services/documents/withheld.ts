@@ -36,12 +36,18 @@ export const redactModelPassages = <Model extends object>(model: Model, may: (pa
  * Sensitive text that is inserted when a document is shown but is never archived, such as a complainant's protected
  * name. Each key is the name of a placeholder in the archived document.
  */
-export type PassageValues = Readonly<Record<string, string>>
+export type RestrictedPassageTexts = Readonly<Record<string, string>>
 
-export const fillPassages = (text: string, fill: PassageValues, write = (text: string) => text): string =>
+export const fillRestrictedPassages = (
+  text: string,
+  fill: RestrictedPassageTexts,
+  write = (text: string) => text,
+): string =>
   text.replace(passage, (whole, passageName: string) =>
     fill[passageName] === undefined ? whole : write(fill[passageName]),
   )
 
-export const fillModelPassages = <Model extends object>(model: Model, fill: PassageValues): Model =>
-  mapStrings(model, (text) => fillPassages(text, fill))
+export const fillRestrictedPassagesInModel = <Model extends object>(
+  model: Model,
+  fill: RestrictedPassageTexts,
+): Model => mapStrings(model, (text) => fillRestrictedPassages(text, fill))

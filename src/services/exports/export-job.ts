@@ -2,7 +2,7 @@
 // from the beginning.
 import {can, canSome, type RecordKind, transact, translator} from '#core'
 import {addMs, dayMs, type Message, pluckIds} from '#lib'
-import {completeFile, storeFileStream} from '#services/files'
+import {completeStreamedFile, storeFileStream} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {
   type ExportFileFormat,
@@ -13,14 +13,14 @@ import {
   streamSheetChunks,
 } from '#services/lists'
 import {readSetting} from '#services/settings'
-import {exportKinds, listExportGrantIds, readableExports} from './export.store.ts'
+import {listExportGrantIds, listExportJobKinds, selectReadableExportIds} from './export.store.ts'
 
 export type ExportPayload = SheetQuery & {form: ExportFileFormat}
 
 const rowsPerProgressUpdate = 500
 
 /** Creates the background job that exports a list, with the rows that the requester may export when the job runs. */
-export const exportJob =
+export const createExportJob =
   (sheetOf: SheetLoader): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {
     const {form, ...params} = payload as ExportPayload
@@ -42,7 +42,7 @@ export const exportJob =
     return transact(deps, caller, async (tx) => {
       const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
       const until = addMs(tx.now, days * dayMs)
-      await completeFile(tx, file, until)
+      await completeStreamedFile(tx, file, until)
       tx.record(sheet.eventOf(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
       const grantIds = pluckIds(caller.actor.grants)
@@ -67,13 +67,13 @@ const progressMessage = ({name, count: of}: Sheet, count: number): Message =>
  * The record type of exported files, each of which belongs to its job. The requester may download a file only while
  * still allowed to export that list and still holding every role that the export was made with.
  */
-export const exportRecord: RecordKind = {
+export const exportFileRecordKind: RecordKind = {
   label: 'export.record',
-  readable: (db, ability) => (canSome(ability, 'read', 'Export') ? readableExports(db, ability) : null),
+  readable: (db, ability) => (canSome(ability, 'read', 'Export') ? selectReadableExportIds(db, ability) : null),
   href: (id) => `/jobs/${id}`,
   async names(db, ids, lang) {
     const t = translator(lang)
-    return new Map((await exportKinds(db, ids)).map(({id, kind}) => [id, t(`job.kind.${kind}`)]))
+    return new Map((await listExportJobKinds(db, ids)).map(({id, kind}) => [id, t(`job.kind.${kind}`)]))
   },
   confidential: true,
   hidesFiles: async ({db}, ability, id) =>

@@ -2,14 +2,14 @@ import {type Ability, type Reader, visible} from '#core'
 import {readJson} from '#lib'
 
 /** Builds a subquery for the IDs of the finished export jobs whose file the user may download. */
-export const readableExports = (db: Reader, ability: Ability) =>
+export const selectReadableExportIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('job')
     .select('id')
     .where('state', '=', 'done')
     .where(visible(ability, 'read', 'Export', 'job'))
 
-export const exportKinds = (db: Reader, ids: string[]) =>
+export const listExportJobKinds = (db: Reader, ids: string[]) =>
   db.selectFrom('job').select(['id', 'kind']).where('id', 'in', ids).execute()
 
 /**

@@ -1,7 +1,7 @@
 // Exports lists as Excel or CSV files: at once when they are short, by a job when they are long.
 import type {Module} from '#core'
 import {pluckIds} from '#lib'
-import {exportRecord} from './export-job.ts'
+import {exportFileRecordKind} from './export-job.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -14,11 +14,11 @@ declare module '#core' {
 }
 
 export {exportRoutes} from './export.routes.ts'
-export {exportJob} from './export-job.ts'
+export {createExportJob} from './export-job.ts'
 
 /** The exports service. Each module must allow `read` on `Export` to the users for whom its jobs write files. */
 export const exports: Module = {
   name: 'exports',
   abilities: ({actor, allow}) => allow('rely', 'Export', {grantId: {$in: pluckIds(actor.grants)}}),
-  records: {Export: exportRecord},
+  records: {Export: exportFileRecordKind},
 }

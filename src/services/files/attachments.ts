@@ -63,7 +63,7 @@ export async function* readFilesAsUploads(
 }
 
 /** Builds the flash message after an upload, which names any skipped duplicates. */
-export const attachedFlash = (key: string, {repeated}: AttachResult) =>
+export const buildUploadSuccessMessage = (key: string, {repeated}: AttachResult) =>
   repeated.length > 0 ? {key: `${key}Repeated`, values: {names: repeated.join(', '), count: repeated.length}} : {key}
 
 /** The uploaded files of the field. */

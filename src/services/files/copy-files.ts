@@ -3,7 +3,7 @@
 import type {Tx} from '#core'
 import {type Keys, releaseBuffer} from '#lib'
 import {
-  fileEventPayload,
+  buildFileEventPayload,
   nullIfUnreadable,
   readCustomFileTitle,
   readFileName,
@@ -30,7 +30,11 @@ export async function copyFiles(
     const isSealed = secret || file.sealed === 1
     const bytes = await readWholeFile({db: tx.db, keys}, id).catch(nullIfUnreadable)
     if (!bytes) {
-      tx.record({type: 'files.file.not-copied', ...owner, after: fileEventPayload({...file, sealed: Number(isSealed)})})
+      tx.record({
+        type: 'files.file.not-copied',
+        ...owner,
+        after: buildFileEventPayload({...file, sealed: Number(isSealed)}),
+      })
       continue
     }
     const copy = {

@@ -16,7 +16,14 @@ import {
 } from '#lib'
 import {detectFileKind, type FileKind, sanitiseFileName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
-import {deleteFiles, fileById, finishFile, insertFileChunk, insertFileRow, readFileChunk} from './file.store.ts'
+import {
+  deleteFiles,
+  fileById,
+  insertFileChunk,
+  insertFileRow,
+  markFileWriteComplete,
+  readFileChunk,
+} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 /** Bytes of content per row. */
@@ -92,8 +99,8 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
     if (sealWith) releaseBuffer(bytes)
     await yieldToEventLoop()
   }
-  await finishFile(tx.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
-  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: fileEventPayload(row)})
+  await markFileWriteComplete(tx.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
+  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: buildFileEventPayload(row)})
   return id
 }
 
@@ -124,7 +131,7 @@ export const encryptFileTitle = ({file}: Pick<Keys, 'file'>, id: string, title: 
 export const chunkEncryptionContext = (id: string, position: number) => `file ${id} ${position}`
 
 /** A file's entry in the trail. Name and title of an encrypted file are left out. */
-export const fileEventPayload = ({name, title, sealed, mediaType, size}: FileTable) => ({
+export const buildFileEventPayload = ({name, title, sealed, mediaType, size}: FileTable) => ({
   ...(sealed ? {} : {file: name, ...(title && {fileTitle: title})}),
   mediaType,
   size,
@@ -147,7 +154,7 @@ export function readCustomFileTitle(keys: Pick<Keys, 'file'>, {id, title = null,
 export const fileTitleOrName = ({name, title}: Pick<FileTable, 'name' | 'title'>): string =>
   title || parse(name).name.replace(/[_ ]+/g, ' ').trim() || name
 
-export const fileTitle = (deps: Pick<Deps, 'keys'>, file: FileTable): string =>
+export const readFileDisplayTitle = (deps: Pick<Deps, 'keys'>, file: FileTable): string =>
   fileTitleOrName({name: readFileName(deps, file), title: readCustomFileTitle(deps.keys, file)})
 
 /** Decrypts bytes with the file key. Returns null if decryption fails, as when the key has been lost. */
@@ -217,7 +224,7 @@ export async function removeFile(tx: Tx, id: string, reason?: string): Promise<v
   await deleteFiles(tx.db, [id])
   const {subject, subjectId, unitId} = file
   const because = reason === undefined ? {} : {reason}
-  tx.record({type: 'files.file.removed', subject, subjectId, unitId, before: fileEventPayload(file), ...because})
+  tx.record({type: 'files.file.removed', subject, subjectId, unitId, before: buildFileEventPayload(file), ...because})
 }
 
 /** Deletes expired files and records an audit event for each. */
@@ -225,6 +232,6 @@ export async function deleteExpiredFiles(tx: Tx, files: FileTable[]): Promise<vo
   await deleteFiles(tx.db, pluckIds(files))
   for (const file of files) {
     const {subject, subjectId, unitId} = file
-    tx.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: fileEventPayload(file)})
+    tx.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: buildFileEventPayload(file)})
   }
 }

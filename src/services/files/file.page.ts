@@ -1,7 +1,7 @@
 import {type Ability, type Deps, recordKinds, type Translate} from '#core'
 import {readFileName} from './file.actions.ts'
 import {filesOfRecord, filesOfRecords} from './file.store.ts'
-import {currentFiles} from './replace-file.ts'
+import {listLatestFileVersions} from './replace-file.ts'
 import type {FileTable} from './tables.ts'
 
 const units = ['B', 'kB', 'MB'] as const
@@ -19,7 +19,7 @@ export function formatFileSize(bytes: number): string {
  */
 export async function listFileViews(deps: Pick<Deps, 'db' | 'keys'>, subject: string, subjectId: string, t: Translate) {
   const files = await filesOfRecord(deps.db, subject, subjectId)
-  return currentFiles(files).map((file) => toFileView(deps, file, t))
+  return listLatestFileVersions(files).map((file) => toFileView(deps, file, t))
 }
 
 /**
@@ -53,7 +53,7 @@ export async function listFileViewsByRecord(
   t: Translate,
 ): Promise<Map<string, FileView[]>> {
   const files = await filesOfRecords(deps.db, subject, ids)
-  const byRecord = Map.groupBy(currentFiles(files), ({subjectId}) => subjectId)
+  const byRecord = Map.groupBy(listLatestFileVersions(files), ({subjectId}) => subjectId)
   return new Map([...byRecord].map(([id, own]) => [id, own.map((file) => toFileView(deps, file, t))]))
 }
 

@@ -42,7 +42,7 @@ export const filesOfRecord = (db: Reader, subject: string, subjectId: string): P
     .orderBy('id')
     .execute()
 
-export const finishFile = (
+export const markFileWriteComplete = (
   db: Writer,
   id: string,
   whole: Pick<FileTable, 'size' | 'sha256' | 'chunks' | 'expiresAt'>,
@@ -66,7 +66,7 @@ export const markFileReplaced = (db: Writer, id: string, replacedBy: string) =>
 export const setFileTitle = (db: Writer, id: string, title: string | null) =>
   db.updateTable('file').set({title}).where('id', '=', id).execute()
 
-export const renditionText = (db: Reader, fileId: string) =>
+export const findExtractedFileText = (db: Reader, fileId: string) =>
   db.selectFrom('fileRendition').select('text').where('fileId', '=', fileId).executeTakeFirst()
 
 export const setFileSearchText = (db: Writer, fileId: string, searchText: string) =>

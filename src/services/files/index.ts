@@ -3,12 +3,12 @@ import {type Module, transact} from '#core'
 import {type JobRunner, skipUnderLegalHold} from '#services/jobs'
 import {deleteExpiredFiles} from './file.actions.ts'
 import {expiredFiles} from './file.store.ts'
-import {sealStoredFiles} from './seal-files.ts'
+import {encryptLegacyFilesJob} from './seal-files.ts'
 
 export {
   type AttachResult,
-  attachedFlash,
   attachUploads,
+  buildUploadSuccessMessage,
   filterUploadsByField,
   readFilesAsUploads,
 } from './attachments.ts'
@@ -21,11 +21,11 @@ export {
 } from './clean/index.ts'
 export {copyFiles} from './copy-files.ts'
 export {
-  fileTitle,
   fileTitleOrName,
   type NewFile,
   nullIfUnreadable,
   readCustomFileTitle,
+  readFileDisplayTitle,
   readFileName,
   readWholeFile,
   removeFile,
@@ -52,11 +52,11 @@ export {
 } from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
 export {loadRenditionBytes, needsPdfConversion, renderFiles, retryRendition, toFileSearchKey} from './rendition.ts'
-export {currentFiles, listEarlierFileVersions, replaceFile} from './replace-file.ts'
+export {listEarlierFileVersions, listLatestFileVersions, replaceFile} from './replace-file.ts'
 export {retitleFile} from './retitle-file.ts'
-export {sealFiles} from './seal-files.ts'
+export {encryptRecordFiles} from './seal-files.ts'
 export {sendFile} from './send-file.ts'
-export {completeFile, storeFileStream} from './stream-file.ts'
+export {completeStreamedFile, storeFileStream} from './stream-file.ts'
 export type {FileTable} from './tables.ts'
 
 const batchSize = 50
@@ -76,5 +76,5 @@ const purgeExpiredFiles: JobRunner = async (deps, {caller, signal}) => {
 export const files: Module = {
   name: 'files',
   pages: {under: ['files'], read: async () => (await import('./file.routes.ts')).fileRoutes},
-  jobs: {'files.forget': skipUnderLegalHold(purgeExpiredFiles), 'files.seal': sealStoredFiles},
+  jobs: {'files.forget': skipUnderLegalHold(purgeExpiredFiles), 'files.seal': encryptLegacyFilesJob},
 }

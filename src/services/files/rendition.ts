@@ -4,11 +4,11 @@ import {extname} from 'node:path'
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {addMs, conflict, notFound, sealBytes} from '#lib'
 import type {ConversionFailure, ImportedPdfOrPicture, PdfExamination} from '#lib/pdf'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {
+  buildFileEventPayload,
   chunkEncryptionContext,
   chunkSize,
-  fileEventPayload,
   fileTitleOrName,
   nullIfUnreadable,
   readFileName,
@@ -40,7 +40,7 @@ export const needsPdfConversion = ({mediaType}: Pick<FileTable, 'mediaType'>): b
  * Normalises text for searching in files. The Thai vowels sara am and sara aa are treated as equal, because PDFs from
  * Word confuse them.
  */
-export const toFileSearchKey = (text: string): string => searchText(text).replaceAll('\u0e33', '\u0e32')
+export const toFileSearchKey = (text: string): string => buildNormalisedSearchText(text).replaceAll('\u0e33', '\u0e32')
 
 export const buildFileSearchText = (file: FileTable, text: string): string =>
   [file.name, fileTitleOrName(file), text].map(toFileSearchKey).join(' ').trim()
@@ -109,7 +109,7 @@ async function renderBatch(deps: Deps, caller: Caller, batch: FileTable[], {stor
   const sources = new Map<FileTable, Source>()
   for (const file of batch) if (isDue(known.get(file.id))) sources.set(file, await loadSource(deps, file))
   const foreign = [...sources.values()].filter((source) => typeof source !== 'string')
-  const results = await (await import('#lib/pdf')).examineBookFiles(foreign)
+  const results = await (await import('#lib/pdf')).examineFilesForCombinedPdf(foreign)
   for (const [{id}, source] of sources)
     await transact(deps, caller, async (tx) => {
       // The file is reloaded, because it may have been deleted, encrypted or rendered by another process in the
@@ -126,7 +126,7 @@ async function renderBatch(deps: Deps, caller: Caller, batch: FileTable[], {stor
       const isChanged = old !== undefined && (old.pages !== (reading.pages ?? 0) || reading.outcome === 'converted')
       const {subject, subjectId, unitId} = file
       if (isChanged)
-        tx.record({type: 'files.file.read-again', subject, subjectId, unitId, after: fileEventPayload(file)})
+        tx.record({type: 'files.file.read-again', subject, subjectId, unitId, after: buildFileEventPayload(file)})
       await stored?.(tx, file, isChanged)
     })
 }

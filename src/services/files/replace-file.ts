@@ -1,6 +1,6 @@
 // Replaces a file with a corrected version. The earlier version stays stored with its record.
 import type {Tx} from '#core'
-import {fileEventPayload, type NewFile, storeFile} from './file.actions.ts'
+import {buildFileEventPayload, type NewFile, storeFile} from './file.actions.ts'
 import {markFileReplaced} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -11,7 +11,7 @@ export function listEarlierFileVersions(files: readonly FileTable[], {id}: Pick<
 }
 
 /** Returns only the latest version of each file. A replacement takes the list position of the file's first version. */
-export function currentFiles(files: readonly FileTable[]): FileTable[] {
+export function listLatestFileVersions(files: readonly FileTable[]): FileTable[] {
   if (!files.some(({replacedBy}) => replacedBy)) return [...files]
   const placeOf = (file: FileTable) => files.indexOf(listEarlierFileVersions(files, file).at(-1) ?? file)
   return files.filter(({replacedBy}) => !replacedBy).sort((a, b) => placeOf(a) - placeOf(b))
@@ -27,7 +27,7 @@ export async function replaceFile(
   file: Pick<NewFile, 'name' | 'title' | 'bytes' | 'sealWith' | 'field' | 'kinds'>,
 ): Promise<string> {
   const {subject, subjectId, unitId} = old
-  tx.record({type: 'files.file.replaced', subject, subjectId, unitId, before: fileEventPayload(old)})
+  tx.record({type: 'files.file.replaced', subject, subjectId, unitId, before: buildFileEventPayload(old)})
   const id = await storeFile(tx, {...file, subject, subjectId, unitId})
   await markFileReplaced(tx.db, old.id, id)
   return id

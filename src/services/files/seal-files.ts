@@ -58,7 +58,7 @@ export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string
  * history then hides the names of all its earlier files. Call this in the transaction that makes the record
  * confidential.
  */
-export async function sealFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
+export async function encryptRecordFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
   const {subject, subjectId, unitId} = owner
   const files = await lockPlainFiles(tx.db, subject, subjectId)
   if (files.length === 0 && !(await historyShowsFileNames(tx.db, subject, subjectId))) return
@@ -94,13 +94,13 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Pr
  * The job that encrypts the files of confidential records which earlier releases stored unencrypted. Each record has
  * its own transaction.
  */
-export const sealStoredFiles: JobRunner = async (deps, {caller, signal}) => {
+export const encryptLegacyFilesJob: JobRunner = async (deps, {caller, signal}) => {
   for (const [subject, {isSecret}] of recordKinds(deps)) {
     if (!isSecret) continue
     for (const record of await recordsWithFiles(deps.db, subject)) {
       if (signal.aborted) return null
       if (await isSecret(deps, record.subjectId))
-        await transact(deps, caller, (tx) => sealFiles(tx, deps.keys, {subject, ...record}))
+        await transact(deps, caller, (tx) => encryptRecordFiles(tx, deps.keys, {subject, ...record}))
     }
   }
   return {}

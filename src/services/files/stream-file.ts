@@ -3,8 +3,8 @@ import {createHash} from 'node:crypto'
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {addMs, newId, sealBytes} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
-import {chunkEncryptionContext, chunkSize, encryptFileName, fileEventPayload} from './file.actions.ts'
-import {deleteFiles, filesOfRecord, finishFile, insertFileChunk, insertFileRow} from './file.store.ts'
+import {buildFileEventPayload, chunkEncryptionContext, chunkSize, encryptFileName} from './file.actions.ts'
+import {deleteFiles, filesOfRecord, insertFileChunk, insertFileRow, markFileWriteComplete} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 export type StreamedFile = {name: string; mediaType: string; subject: string; subjectId: string}
@@ -79,8 +79,8 @@ async function* rechunk(pieces: AsyncIterable<Uint8Array>, size: number): AsyncG
 }
 
 /** Marks a file written by `storeFileStream` as complete, which makes the file readable, and sets its expiry time. */
-export async function completeFile(tx: Tx, file: FileTable, expiresAt: string): Promise<void> {
+export async function completeStreamedFile(tx: Tx, file: FileTable, expiresAt: string): Promise<void> {
   const {id, size, sha256, chunks, subject, subjectId, unitId} = file
-  await finishFile(tx.db, id, {size, sha256, chunks, expiresAt})
-  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: fileEventPayload(file)})
+  await markFileWriteComplete(tx.db, id, {size, sha256, chunks, expiresAt})
+  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: buildFileEventPayload(file)})
 }

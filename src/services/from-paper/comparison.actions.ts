@@ -56,16 +56,16 @@ const confirmations = new WeakMap<Actor, {id: string; name: string; recordedOn: 
 export const getFormEntryDate = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn ?? tx.today
 
 /** The name of the second person who is confirming this form, if there is one. */
-export const getComparerName = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
+export const getScanVerifierName = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
 
 /**
  * Marks the transaction as one that cannot commit until a second person has compared the entered data with the scanned
  * document.
  * @returns the second person's name if the form is being confirmed now, and otherwise null
  */
-export function markForComparison(tx: Tx, matter: EntryToCompare): string | null {
+export function requireScanComparison(tx: Tx, matter: EntryToCompare): string | null {
   entriesToCompare.set(tx.db, [...(entriesToCompare.get(tx.db) ?? []), matter])
-  return getComparerName(tx)
+  return getScanVerifierName(tx)
 }
 
 /**

@@ -7,7 +7,7 @@ import {addDays} from '#thai'
 import {callout, fact, type PanelLoader} from '#web'
 import {
   filterVisibleComparisons,
-  listComparerNames,
+  listScanVerifierNames,
   loadComparisonForm,
   selectPaperComparisons,
 } from './comparison.store.ts'
@@ -64,7 +64,7 @@ async function statusText(deps: Deps, row: VisibleComparison, t: Translate): Pro
   if (state !== 'waiting')
     return t(`paperComparison.closed.${state}`, {name: closedByName ?? '', day: closedOn ?? '', reason: reason ?? ''})
   if (row.mayCompare) return t('paperComparison.howTo')
-  const names = await listComparerNames(deps, row)
+  const names = await listScanVerifierNames(deps, row)
   if (names.length > 0)
     return t(row.secret ? 'paperComparison.secretWaitsFor' : 'paperComparison.waitsFor', {names: names.join(', ')})
   return t(row.secret ? 'paperComparison.nobodyReads' : 'paperComparison.nobody')
@@ -103,7 +103,7 @@ const recentComparisons = cachedQuery((db, {since}: {since: string}) =>
     .where((where) => where('closedOn', 'is', null).or('closedOn', '>=', since)),
 )
 
-export async function comparisonTasks(deps: Deps, caller: Caller): Promise<Task[]> {
+export async function listScanComparisonTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const recent = await recentComparisons(deps.db, {since: addDays(deps.clock.today(), -rejectionDays)})
   const rows = await filterVisibleComparisons(deps, caller, recent)
   const task = (key: string, state: string, isOwnSide: boolean, more: Partial<Task>): Task[] => {

@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {fileById, sendFile} from '#services/files'
 import {listRoutes, plainList} from '#services/lists'
 import {type Ctx, callerWithSubmission, field, formGroup, type Routes, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {closeComparison, confirmComparison} from './comparison.actions.ts'
 import {comparisonBadge, comparisonPage, listComparisonScanIds, type VisibleComparison} from './comparison.page.ts'
 import {filterVisibleComparisons, loadComparisonForm, selectPaperComparisons} from './comparison.store.ts'
@@ -74,7 +74,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     view: 'from-paper/comparison',
     model: async (row, {page}, ctx) => ({...(await page()), ...(await comparisonPage(deps, row, translatorFor(ctx)))}),
     check: ({outcome, reason}) =>
-      outcome === 'rejected' && reason === null ? [problemAt('reason', 'form.required')] : [],
+      outcome === 'rejected' && reason === null ? [buildFieldError('reason', 'form.required')] : [],
     async handle(row, {outcome, reason}, {ctx}) {
       if (outcome === 'confirmed') await confirmComparison(ctx, deps, row)
       else await transact(deps, callerWithSubmission(ctx), (tx) => closeComparison(tx, row.id, outcome, {reason}))

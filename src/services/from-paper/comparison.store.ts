@@ -7,12 +7,12 @@ import {findReadableRecordIds} from '#services/history'
 import {mentionsName} from '#thai'
 import {
   type ComparisonTable,
-  comparerRoles,
   fallbackComparerRole,
   type StoredForm,
-  usualComparerRoles,
+  scanVerifierRoles,
+  usualScanVerifierRoles,
 } from './comparison.ts'
-import {loadPaperAct} from './paper-record.ts'
+import {loadOnPaperHandler} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
 /** Builds a query for all comparisons, latest first. */
@@ -30,7 +30,7 @@ export async function loadComparisonForm(deps: Deps, id: string): Promise<Stored
 }
 
 async function canReadRecord(deps: Deps, caller: Caller, row: ComparisonTable): Promise<boolean> {
-  const {readsAbout} = await loadPaperAct(deps.modules, row.act)
+  const {readsAbout} = await loadOnPaperHandler(deps.modules, row.act)
   return (
     readsAbout?.(deps, caller, row.subjectId) ?? (await findReadableRecordIds(deps, caller.ability, [row])).size > 0
   )
@@ -44,7 +44,7 @@ async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, un
   const {people, roles} = readJson(excluded)
   if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return undefined
   const isInTeam = hasRole(actor, ...roles.filter((each) => each !== fallbackComparerRole))
-  const role = comparerRoles.find(
+  const role = scanVerifierRoles.find(
     (each) => hasRole(actor, each) && (each === fallbackComparerRole ? !isInTeam : !roles.includes(each)),
   )
   if (!role || !(await isTrustedVerifier(db, actor))) return undefined
@@ -68,7 +68,10 @@ async function assessCandidate(deps: Deps, caller: Caller, row: ComparisonTable)
   if ((await kind?.concernsPerson?.(deps, caller.actor, row.subjectId)) ?? isClosed) return null
   const {roles} = readJson(row.excluded)
   const isEntitled = !isClosed && !roles.includes(role)
-  return {isEntitled, rank: isEntitled && !(await hidesScans(deps, caller, row)) ? 0 : 1 + comparerRoles.indexOf(role)}
+  return {
+    isEntitled,
+    rank: isEntitled && !(await hidesScans(deps, caller, row)) ? 0 : 1 + scanVerifierRoles.indexOf(role),
+  }
 }
 
 /** Yields a `Caller` with today's permissions for each account that holds a role which can compare entries. */
@@ -77,7 +80,7 @@ async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): Async
   const accounts = await deps.db
     .selectFrom('account')
     .select('id')
-    .where('id', 'in', selectRoleHolders(deps.db, comparerRoles, today))
+    .where('id', 'in', selectRoleHolders(deps.db, scanVerifierRoles, today))
     .$if(hasSignedIn, (query) => query.where('lastSignInAt', 'is not', null))
     .orderBy('id')
     .execute()
@@ -116,7 +119,7 @@ async function loadComparisonAccess(deps: Deps, caller: Caller, row: ComparisonT
   const mayCompare = isAsked || candidacy?.isEntitled === true
   // The head of the unit that made the entry can see it too, because they may have to find a second person.
   const {roles} = readJson(row.excluded)
-  const isHead = hasRole(caller.actor, ...usualComparerRoles.filter((role) => roles.includes(role)))
+  const isHead = hasRole(caller.actor, ...usualScanVerifierRoles.filter((role) => roles.includes(role)))
   if (!(isTypist || mayCompare || isHead)) return null
   const reads = await canReadRecord(deps, caller, row)
   if (!reads && !mayCompare && (row.secret || !isTypist)) return null
@@ -135,7 +138,7 @@ export async function filterVisibleComparisons(deps: Deps, caller: Caller, rows:
 }
 
 /** Lists the names of the users who are currently asked to compare an entry with its scan. */
-export async function listComparerNames(deps: Deps, row: ComparisonTable): Promise<string[]> {
+export async function listScanVerifierNames(deps: Deps, row: ComparisonTable): Promise<string[]> {
   const names: string[] = []
   for await (const caller of comparingAccounts(deps))
     if ((await loadComparisonAccess(deps, caller, row))?.isAsked) names.push(caller.actor.name)

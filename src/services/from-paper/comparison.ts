@@ -5,7 +5,7 @@ import type {Json} from '#lib'
 import {overseerRoles} from '#services/alerts'
 import type {Day} from '#thai'
 import type {RequestState} from '#web'
-import {lateEntriesPath, type PaperFacts} from './paper-record.ts'
+import {lateEntriesPath, type PaperDocumentDetails} from './paper-record.ts'
 import type {DocumentInterests, PersonIdentity} from './signer.ts'
 
 /**
@@ -78,7 +78,7 @@ export const paperComparisonRows = withEvents('paperComparison', {
   as: {signer: 'paperSigner', doneOn: 'paperDay', closedByName: 'comparedByName'},
 })
 
-export const usualComparerRoles = [...overseerRoles, 'deputy-governor'] as const satisfies Role[]
+export const usualScanVerifierRoles = [...overseerRoles, 'deputy-governor'] as const satisfies Role[]
 
 /**
  * The role that verifies a scan as a last resort. In the smallest office, no one else is left when one of the two
@@ -90,7 +90,7 @@ export const fallbackComparerRole = 'committee-secretary'
  * The roles that may verify a scan. If the verifier has to be someone without normal access to the document, the roles
  * are asked in this order.
  */
-export const comparerRoles = [
+export const scanVerifierRoles = [
   'chief-auditor',
   'hr-head',
   'head-of-office',
@@ -112,7 +112,7 @@ export const sameUnitRoles: Role[][] = [
 export type ExcludedComparers = {people: PersonIdentity[]; roles: Role[]}
 
 /** The details of one signature on paper, as entered by the recording user and not yet verified. */
-export type SignatureClaim = PaperFacts &
+export type SignatureClaim = PaperDocumentDetails &
   Required<Pick<DocumentInterests, 'facts'>> & {unverified: boolean; document: object | undefined; fileIds: string[]}
 
 /**

@@ -3,34 +3,40 @@ import {type Ability, assertUnchanged, type Deps, type Reader, type Tx} from '#c
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {findReadableRecordIds} from '#services/history'
 import {
-  assertActNotInFuture,
+  assertActionDateNotInFuture,
   markPaperEntryWithdrawn,
   removeScans,
+  type ScanRemovalInput,
   storeScans,
   toPaperEventFields,
-  type WrongScans,
 } from './paper-record.actions.ts'
 import {entriesWithScan, lockPaperEntry, updatePaperEntry} from './paper-record.store.ts'
-import {buildPaperEvent, loadPaperAct, type PaperRecordTable, parseScanIds, type ScannedPaper} from './paper-record.ts'
+import {
+  buildPaperEvent,
+  loadOnPaperHandler,
+  type PaperRecordTable,
+  parseScanIds,
+  type ScannedPaper,
+} from './paper-record.ts'
 import {buildRecordingContext, verifyPaperSignature} from './signature.actions.ts'
-import {isOwnMatter} from './signer.ts'
+import {hasInterestInDocument} from './signer.ts'
 
 /**
  * Returns the module's handler for an action that was done on paper and entered later, after checking that the user may
  * read and edit the record concerned.
  * @throws Refusal not-found; forbidden
  */
-export async function requireEditableAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
+export async function requireEditablePaperAction(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
   if (!entry.fromPaper || !(await findReadableRecordIds({...deps, db}, ability, [entry])).has(entry.subjectId))
     throw notFound()
-  const act = await loadPaperAct(deps.modules, entry.act)
+  const act = await loadOnPaperHandler(deps.modules, entry.act)
   if (!(await act.mayKeep?.(db, ability, entry))) throw forbidden()
   return act
 }
 
 async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
   const entry = orNotFound(await lockPaperEntry(tx.db, id))
-  const act = await requireEditableAct(deps, tx.db, tx.ability, entry)
+  const act = await requireEditablePaperAction(deps, tx.db, tx.ability, entry)
   if (entry.withdrawnOn) throw conflict('paperRecord.problem.withdrawn')
   assertUnchanged(entry, version)
   return {entry, act}
@@ -54,7 +60,7 @@ async function replaceWrongScans(tx: Tx, deps: Deps, entry: PaperRecordTable, in
   return replaced(entry)
 }
 
-type Correction = ScannedPaper & WrongScans & {version: number}
+type Correction = ScannedPaper & ScanRemovalInput & {version: number}
 
 /**
  * Corrects an entry's date, document number, signer or scans. A reason is required unless the user only adds a scan.
@@ -68,7 +74,7 @@ export async function correctPaperEntry(tx: Tx, deps: Deps, id: string, input: C
   if (!isChanged && scans.length + input.wrongScans.length === 0) throw conflict('paperRecord.problem.unchanged')
   if (isChanged) {
     if (reason === null) throw invalidField('reason', 'paperRecord.problem.reason')
-    assertActNotInFuture(tx, doneOn)
+    assertActionDateNotInFuture(tx, doneOn)
     await act.correct?.(tx, entry, facts, deps)
     tx.record({
       ...buildPaperEvent('corrected', entry),
@@ -81,7 +87,7 @@ export async function correctPaperEntry(tx: Tx, deps: Deps, id: string, input: C
   const losesGuardedScan =
     input.wrongScans.length > 0 &&
     (entry.comparedByName !== null ||
-      isOwnMatter(tx.actor, (await act.power?.(buildRecordingContext(tx, deps), entry)) ?? {}))
+      hasInterestInDocument(tx.actor, (await act.power?.(buildRecordingContext(tx, deps), entry)) ?? {}))
   const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesGuardedScan
   const shown = {fileIds, facts: losesGuardedScan ? [{label: 'paperComparison.scanRemoved', value: reason ?? ''}] : []}
   const signature = isSignedAnew && (await verifyPaperSignature(tx, deps, {...entry, ...facts}, shown))

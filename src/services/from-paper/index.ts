@@ -3,17 +3,17 @@
 
 import {canSome, hasRole, type Module} from '#core'
 import {comparisonGuardListener, comparisonMiddleware} from './comparison.actions.ts'
-import {comparisonPanels, comparisonTasks} from './comparison.page.ts'
-import {comparerRoles, comparisonsPath, usualComparerRoles} from './comparison.ts'
+import {comparisonPanels, listScanComparisonTasks} from './comparison.page.ts'
+import {comparisonsPath, scanVerifierRoles, usualScanVerifierRoles} from './comparison.ts'
 import {recordBackdatedEntries} from './paper-record.actions.ts'
-import {paperPanels} from './paper-record.panel.ts'
+import {loadPaperEntryPanels} from './paper-record.panel.ts'
 import {findAnyPaperEntry, hasEntrySignedBy} from './paper-record.store.ts'
-import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
+import {entriesSignedByMePath, lateEntriesPath} from './paper-record.ts'
 
 export {assertNoPendingComparison, getFormEntryDate} from './comparison.actions.ts'
 export {comparisonPanels} from './comparison.page.ts'
 export {
-  assertActNotInFuture,
+  assertActionDateNotInFuture,
   markFromPaper,
   noteLateEntry,
   noteSignature,
@@ -25,16 +25,22 @@ export {
 } from './paper-record.actions.ts'
 export {buildScanOptions, paperFields, requiredScansField, scanKinds, wrongScansField} from './paper-record.fields.ts'
 export {listPaperEntries} from './paper-record.store.ts'
-export type {PaperAct, PaperActTarget, PaperFacts, PaperRecordTable, ScannedPaper} from './paper-record.ts'
-export {loadPaperAct, paperEntryPath, parseScanIds} from './paper-record.ts'
+export type {
+  OnPaperHandler,
+  PaperDocumentDetails,
+  PaperEntryTarget,
+  PaperRecordTable,
+  ScannedPaper,
+} from './paper-record.ts'
+export {loadOnPaperHandler, paperEntryPath, parseScanIds} from './paper-record.ts'
 export {buildRecordingContext} from './signature.actions.ts'
-export {loadSignerNotes, offerSigners, type SignerNotes, signerWidget} from './signer.page.ts'
+export {createSignerSuggestions, loadSignerNotes, type SignerNotes, signerWidget} from './signer.page.ts'
 export {
   type AuthorisedSigner,
   type DocumentInterests,
   findSignerConflict,
+  hasInterestInDocument,
   identifySigner,
-  isOwnMatter,
   isSamePerson,
   type PersonIdentity,
   type RecordingContext,
@@ -51,15 +57,18 @@ export const fromPaper: Module = {
     // Only signed-in users get the permissions below, so that no API client learns that a complaint case exists.
     if (actor.kind !== 'account' || actor.token) return
     allow('inspect', 'PaperRecord', {provinceId: {$in: provinces('chief-auditor', 'auditor')}})
-    allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...comparerRoles)}})
+    allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...scanVerifierRoles)}})
   },
   onPastDays: recordBackdatedEntries,
   listeners: [comparisonGuardListener],
   middleware: comparisonMiddleware,
-  tasks: [{concerns: ({actor}) => actor.grants.length > 0, read: comparisonTasks}],
+  tasks: [{concerns: ({actor}) => actor.grants.length > 0, read: listScanComparisonTasks}],
   async panels(deps, caller, record, lang) {
     if ((await findAnyPaperEntry(deps.db, {id: record.id})).length === 0) return []
-    return [...(await comparisonPanels(deps, caller, record, lang)), ...(await paperPanels(deps, caller, record, lang))]
+    return [
+      ...(await comparisonPanels(deps, caller, record, lang)),
+      ...(await loadPaperEntryPanels(deps, caller, record, lang)),
+    ]
   },
   nav: [
     {
@@ -71,7 +80,7 @@ export const fromPaper: Module = {
     },
     {
       label: 'paperRecord.mine.many',
-      href: ownEntriesPath,
+      href: entriesSignedByMePath,
       group: 'office',
       order: 5,
       isEmptyInbox: async (db, {actor}) => !(await hasEntrySignedBy(db, actor)),
@@ -83,7 +92,7 @@ export const fromPaper: Module = {
       group: 'office',
       order: 5,
       hidden: 'when-empty',
-      shows: (_, actor) => hasRole(actor, ...usualComparerRoles),
+      shows: (_, actor) => hasRole(actor, ...usualScanVerifierRoles),
     },
   ],
 }

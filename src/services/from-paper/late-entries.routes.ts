@@ -8,10 +8,10 @@ import {daysBetween} from '#thai'
 import {type Ctx, type PageReader, parseQueryParams, withQuery} from '#web'
 import {selectEntriesSignedBy, selectOverseenEntries} from './paper-record.store.ts'
 import {
+  entriesSignedByMePath,
   lateEntriesPath,
-  loadPaperActLabel,
+  loadPaperEntryLabel,
   monthlySignatureSheetPath,
-  ownEntriesPath,
   type PaperRecordTable,
 } from './paper-record.ts'
 import {formatSignerNote} from './signer.page.ts'
@@ -43,7 +43,7 @@ async function loadVisibleEntries(deps: Deps, ability: Ability, {offset, limit, 
 
 const actText = async (deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string> =>
   deps.modules.some(({paperActs}) => paperActs?.[entry.act])
-    ? t(await loadPaperActLabel(deps, entry))
+    ? t(await loadPaperEntryLabel(deps, entry))
     : describeEventType(entry.act, t)
 
 /**
@@ -86,7 +86,7 @@ async function buildLateEntryRows(deps: Deps, {ability, lang, t}: PageReader, ra
 
 export const lateEntryList = (deps: Deps, {isOwn = false} = {}) =>
   plainList(deps, {
-    path: isOwn ? ownEntriesPath : lateEntriesPath,
+    path: isOwn ? entriesSignedByMePath : lateEntriesPath,
     messages: isOwn ? 'paperRecord.mine' : 'paperRecord',
     head: 'paperRecord.one',
     lead: isOwn ? 'paperRecord.mine.lead' : 'paperRecord.lead',
@@ -102,7 +102,7 @@ export const lateEntryList = (deps: Deps, {isOwn = false} = {}) =>
       tabsLabel: t('paperRecord.column.days'),
       tabs: delayFilterDays.map((days) => ({
         label: t(days === 0 ? 'paperRecord.anyGap' : 'paperRecord.gapOver', {days}),
-        href: withQuery(isOwn ? ownEntriesPath : lateEntriesPath, {over: days || null}),
+        href: withQuery(isOwn ? entriesSignedByMePath : lateEntriesPath, {over: days || null}),
         current: days === readDelayFilter(ctx),
       })),
     }),

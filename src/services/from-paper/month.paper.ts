@@ -3,7 +3,7 @@
 
 import {type Ability, canSome, type Deps, recordKinds, translator} from '#core'
 import {notFound} from '#lib'
-import {alertRows, readableAlerts} from '#services/alerts'
+import {alertRows, listReadableAlerts} from '#services/alerts'
 import {showDocument} from '#services/documents'
 import {filesOfRecord} from '#services/files'
 import {applyDisclosureRules, type DisclosedRow, loadDisclosedNames} from '#services/history'
@@ -14,8 +14,8 @@ import {selectPaperComparisons} from './comparison.store.ts'
 import {selectOverseenEntries, selectOverseenUnits} from './paper-record.store.ts'
 import {
   lateEntriesPath,
-  loadPaperAct,
-  loadPaperActLabel,
+  loadOnPaperHandler,
+  loadPaperEntryLabel,
   monthlySignatureSheetPath,
   type PaperRecordTable,
   parseScanIds,
@@ -39,11 +39,11 @@ async function signatureRow(deps: Deps, entry: DisclosedRow<PaperRecordTable>, n
   const {access, subject, subjectId, paperNumber: number, withdrawnOn: day, doneOn} = entry
   const marked = (act: string) => (day ? t('paperRecord.withdrawnOn', {act, day}) : act)
   if (access === 'secret') return [marked(t('paperRecord.secret')), formatShortDate(doneOn), t('paperRecord.withheld')]
-  const title = (await (await loadPaperAct(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
+  const title = (await (await loadOnPaperHandler(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
   const scans = entry.fromPaper ? parseScanIds(entry) : await filesOfRecord(deps.db, subject, subjectId)
   const act = [
     title ?? t(recordKinds(deps).get(subject)?.label ?? 'paperRecord.one'),
-    t(await loadPaperActLabel(deps, entry)),
+    t(await loadPaperEntryLabel(deps, entry)),
     number && t('paperRecord.panel.number', {number}),
     scans.length === 0 && t('paperRecord.month.noScan'),
     formatSignerNote(entry, t),
@@ -120,7 +120,7 @@ export async function showMonthlySignatureSheet(ctx: Ctx, deps: Deps): Promise<v
   const shown = all.filter(({signerOffice: office, access}) =>
     access === 'secret' ? office === 'governor' || office === null : office !== 'unit-head',
   )
-  const alerts = await markSecretRows(deps, await readableAlerts(deps, ability, {month}))
+  const alerts = await markSecretRows(deps, await listReadableAlerts(deps, ability, {month}))
   const open = alerts.filter(({acknowledgedOn}) => !acknowledgedOn).reverse()
   const alertCells = (await alertRows(deps, open, 'th')).map(({name, cells: [day, by]}) => [`${name} (${by} ${day})`])
   const counts = {

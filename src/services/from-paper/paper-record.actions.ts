@@ -13,9 +13,9 @@ import {
 } from './paper-record.store.ts'
 import {
   buildPaperEvent,
-  loadPaperAct,
-  type PaperActTarget,
-  type PaperFacts,
+  loadOnPaperHandler,
+  type PaperDocumentDetails,
+  type PaperEntryTarget,
   type PaperRecordTable,
   parseScanIds,
   type ScannedPaper,
@@ -26,7 +26,7 @@ import {type SignerOptions, verifyPaperSignature} from './signature.actions.ts'
  * Converts a document's details to audit event fields. The fields are prefixed, because the event appears in the
  * history of a record that may have its own `signer`.
  */
-export const toPaperEventFields = ({doneOn, paperNumber, signer}: PaperFacts) => ({
+export const toPaperEventFields = ({doneOn, paperNumber, signer}: PaperDocumentDetails) => ({
   paperDay: doneOn,
   paperNumber,
   paperSigner: signer,
@@ -36,11 +36,16 @@ export const toPaperEventFields = ({doneOn, paperNumber, signer}: PaperFacts) =>
  * Asserts that the date on which an action was done on paper is today or earlier.
  * @throws Refusal invalid at `doneOn`
  */
-export function assertActNotInFuture(tx: Tx, doneOn: Day): void {
+export function assertActionDateNotInFuture(tx: Tx, doneOn: Day): void {
   if (doneOn > tx.today) throw invalidField('doneOn', 'paperRecord.problem.notYet')
 }
 
-function newEntry(tx: Tx, act: string, on: PaperActTarget & {subject: string}, facts: PaperFacts): PaperRecordTable {
+function newEntry(
+  tx: Tx,
+  act: string,
+  on: PaperEntryTarget & {subject: string},
+  facts: PaperDocumentDetails,
+): PaperRecordTable {
   return {
     id: newId(),
     act,
@@ -93,12 +98,12 @@ export async function markFromPaper(
   tx: Tx,
   deps: Deps,
   act: string,
-  on: PaperActTarget | PaperActTarget[],
+  on: PaperEntryTarget | PaperEntryTarget[],
   paper: ScannedPaper,
   options?: SignerOptions,
 ) {
-  assertActNotInFuture(tx, paper.doneOn)
-  const {subject} = await loadPaperAct(deps.modules, act)
+  assertActionDateNotInFuture(tx, paper.doneOn)
+  const {subject} = await loadOnPaperHandler(deps.modules, act)
   let scans: string | undefined
   for (const record of [on].flat()) {
     const entry = newEntry(tx, act, {...record, subject}, paper)
@@ -118,11 +123,11 @@ export async function noteSignature(
   tx: Tx,
   deps: Deps,
   act: string,
-  on: PaperActTarget,
-  facts: PaperFacts,
+  on: PaperEntryTarget,
+  facts: PaperDocumentDetails,
   options?: SignerOptions,
 ) {
-  const {subject} = await loadPaperAct(deps.modules, act)
+  const {subject} = await loadOnPaperHandler(deps.modules, act)
   const entry = newEntry(tx, act, {...on, subject}, facts)
   await insertPaperEntry(tx.db, {...entry, ...(await verifyPaperSignature(tx, deps, entry, options)), fromPaper: 0})
   if (facts.doneOn < tx.today) tx.record({...buildPaperEvent('late', entry), after: {paperDay: facts.doneOn}})
@@ -152,7 +157,7 @@ export async function replacePaperEntry(tx: Tx, deps: Deps, entry: PaperRecordTa
 }
 
 /** Withdraws the entries that `noteSignature` created. Called when a record's signature is retracted or corrected. */
-export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<PaperActTarget, 'unitId'>): Promise<void> {
+export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<PaperEntryTarget, 'unitId'>): Promise<void> {
   for (const entry of await listPaperSignatures(tx.db, [subjectId]))
     if (!entry.fromPaper && (partId === undefined || entry.partId === partId))
       await updatePaperEntry(tx.db, entry, {withdrawnOn: tx.today})
@@ -163,9 +168,9 @@ export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<Paper
  * typed into a `field.actDay` form field are listed automatically, so call this only for other dates, such as imported
  * ones.
  */
-export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: PaperActTarget, doneOn: Day): Promise<void> {
+export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: PaperEntryTarget, doneOn: Day): Promise<void> {
   if (doneOn >= tx.today) return
-  const {subject} = await loadPaperAct(deps.modules, act)
+  const {subject} = await loadOnPaperHandler(deps.modules, act)
   const entry = newEntry(tx, act, {...on, subject}, {doneOn, paperNumber: null, signer: null})
   await insertPaperEntry(tx.db, {...entry, fromPaper: 0})
   tx.record({...buildPaperEvent('late', entry), after: {paperDay: doneOn}})
@@ -190,10 +195,10 @@ export async function recordBackdatedEntries(tx: Tx, days: readonly Day[], event
   }
 }
 
-export type WrongScans = {wrongScans: readonly string[]; reason: string | null}
+export type ScanRemovalInput = {wrongScans: readonly string[]; reason: string | null}
 
 /** Deletes files of a record that were attached by mistake. The caller checks the permission. @throws Refusal invalid */
-export async function removeScans(tx: Tx, subject: string, subjectId: string, {wrongScans, reason}: WrongScans) {
+export async function removeScans(tx: Tx, subject: string, subjectId: string, {wrongScans, reason}: ScanRemovalInput) {
   if (wrongScans.length === 0) return
   if (reason === null) throw invalidField('reason', 'paperRecord.problem.reason')
   const own = pluckIds(await filesOfRecord(tx.db, subject, subjectId))

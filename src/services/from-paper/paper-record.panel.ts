@@ -6,10 +6,10 @@ import {listFileViewsForUser} from '#services/files'
 import {findReadableRecordIds} from '#services/history'
 import type {PanelLoader} from '#web'
 import {listPaperEntries} from './paper-record.store.ts'
-import {loadPaperAct, loadPaperActLabel, paperEntryPath, parseScanIds} from './paper-record.ts'
+import {loadOnPaperHandler, loadPaperEntryLabel, paperEntryPath, parseScanIds} from './paper-record.ts'
 import {formatSignerNote} from './signer.page.ts'
 
-export const paperPanels: PanelLoader = async (deps, {ability}, record, lang) => {
+export const loadPaperEntryPanels: PanelLoader = async (deps, {ability}, record, lang) => {
   const {db} = deps
   const all = await listPaperEntries(db, {subject: record.subject, id: record.id})
   const entries = all.filter(({act}) => !record.paperAct || act === record.paperAct)
@@ -18,11 +18,11 @@ export const paperPanels: PanelLoader = async (deps, {ability}, record, lang) =>
   const t = translator(lang)
   const files = await listFileViewsForUser(deps, ability, {subject: record.subject, id: record.id}, t)
   const acts = entries.map(async (entry) => {
-    const act = await loadPaperAct(deps.modules, entry.act)
+    const act = await loadOnPaperHandler(deps.modules, entry.act)
     const mayEdit = await act.mayKeep?.(db, ability, entry)
     const {doneOn, paperNumber, signer, recordedOn, recordedByName} = entry
     return {
-      label: t(await loadPaperActLabel(deps, entry)),
+      label: t(await loadPaperEntryLabel(deps, entry)),
       doneOn,
       paperNumber,
       signer,

@@ -6,22 +6,22 @@ import {listFileViews} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
 import {comparisonRoutes} from './comparison.routes.ts'
-import {correctPaperEntry, requireEditableAct, withdrawPaperEntry} from './correction.actions.ts'
+import {correctPaperEntry, requireEditablePaperAction, withdrawPaperEntry} from './correction.actions.ts'
 import {lateEntryList} from './late-entries.routes.ts'
 import {showMonthlySignatureSheet} from './month.paper.ts'
 import {buildScanOptions, paperFields, wrongScansField} from './paper-record.fields.ts'
 import {paperEntryById} from './paper-record.store.ts'
-import {loadPaperActLabel, monthlySignatureSheetPath, paperEntryPath, parseScanIds} from './paper-record.ts'
-import {offerSigners} from './signer.page.ts'
+import {loadPaperEntryLabel, monthlySignatureSheetPath, paperEntryPath, parseScanIds} from './paper-record.ts'
+import {createSignerSuggestions} from './signer.page.ts'
 
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
   const entry = orNotFound(await paperEntryById(deps.db, String(params.id)))
-  const act = await requireEditableAct(deps, deps.db, state.caller.ability, entry)
+  const act = await requireEditablePaperAction(deps, deps.db, state.caller.ability, entry)
   const kind = recordKinds(deps).get(entry.subject)
   const name = (await kind?.names?.(deps.db, [entry.subjectId], state.lang))?.get(entry.subjectId)
   return {
     entry,
-    act: {...act, label: await loadPaperActLabel(deps, entry)},
+    act: {...act, label: await loadPaperEntryLabel(deps, entry)},
     name,
     href: kind?.href?.(entry.subjectId) ?? '/',
   }
@@ -59,7 +59,7 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
     },
     adapt: ({entry}) => (entry.signer === null ? {} : {signer: paperFields.signer}),
     async widgets({entry}, t, ctx) {
-      const offered = await offerSigners(deps, entry.act)({...entry, id: entry.subjectId}, t, ctx)
+      const offered = await createSignerSuggestions(deps, entry.act)({...entry, id: entry.subjectId}, t, ctx)
       const files = await listFileViews(deps, entry.subject, entry.subjectId, t)
       return {...offered, wrongScans: buildScanOptions(files.filter(({id}) => parseScanIds(entry).includes(id)))}
     },

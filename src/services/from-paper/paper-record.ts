@@ -53,22 +53,22 @@ declare module '#core' {
      * The module's handlers for actions that can be done on paper and entered later. The keys, such as
      * `agreement-signed`, are stored in the database.
      */
-    paperActs?: Record<string, () => Promise<PaperAct>>
+    paperActs?: Record<string, () => Promise<OnPaperHandler>>
   }
 }
 
 /** The date, number and signer written on a document. */
-export type PaperFacts = Pick<PaperRecordTable, 'doneOn' | 'paperNumber' | 'signer'>
+export type PaperDocumentDetails = Pick<PaperRecordTable, 'doneOn' | 'paperNumber' | 'signer'>
 
-export type ScannedPaper = PaperFacts & {scans: readonly Upload[]}
+export type ScannedPaper = PaperDocumentDetails & {scans: readonly Upload[]}
 
 /**
  * The record to which an action done on paper belongs. `partId` identifies a row within the record, such as one step of
  * an approval request.
  */
-export type PaperActTarget = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
+export type PaperEntryTarget = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
 
-export type PaperAct = {
+export type OnPaperHandler = {
   /** The message key that describes the act, such as 'Signed by both sides'. */
   label: string
   /** The record's subject type. Anyone who may read the record also sees the entry and its scans. */
@@ -84,7 +84,7 @@ export type PaperAct = {
    * Returns the signing policy: who may sign the paper document, and who has a personal interest in it. Every action
    * with a signer needs a policy, either declared here or passed in when the action is recorded.
    */
-  power?(typing: RecordingContext, on: PaperActTarget): Promise<SigningPolicy>
+  power?(typing: RecordingContext, on: PaperEntryTarget): Promise<SigningPolicy>
   /**
    * Returns whether the caller may read the item to which a scan comparison is attached (`SigningPolicy.about`). Needed
    * only if that item is not a registered record type, and so has no standard access check.
@@ -96,9 +96,9 @@ export type PaperAct = {
    */
   mayKeep?(db: Reader, ability: Ability, entry: PaperRecordTable): Promise<boolean>
   /** Returns the questions that the user must confirm before the corrected details are saved. */
-  questions?(db: Reader, entry: PaperRecordTable, facts: PaperFacts): Promise<Message[]>
+  questions?(db: Reader, entry: PaperRecordTable, facts: PaperDocumentDetails): Promise<Message[]>
   /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
-  correct?(tx: Tx, entry: PaperRecordTable, facts: PaperFacts, deps: Deps): Promise<void>
+  correct?(tx: Tx, entry: PaperRecordTable, facts: PaperDocumentDetails, deps: Deps): Promise<void>
   /** Locks the record and returns it to its state before the act. @throws Refusal conflict, saying what to undo first */
   withdraw?(tx: Tx, entry: PaperRecordTable, reason: string, deps: Deps): Promise<void>
   /** The parts of the signed text, each with the form that corrects a copying error in it. */
@@ -110,17 +110,17 @@ export type PaperAct = {
   follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<Consequence[]>
 }
 
-export async function loadPaperAct(modules: readonly Module[], name: string): Promise<PaperAct> {
+export async function loadOnPaperHandler(modules: readonly Module[], name: string): Promise<OnPaperHandler> {
   const load = modules.find(({paperActs}) => paperActs?.[name])?.paperActs?.[name]
   if (!load) throw new Error(`no module declares the act ${name}`)
   return load()
 }
 
-export async function loadPaperActLabel(
+export async function loadPaperEntryLabel(
   deps: Pick<RecordingContext, 'db' | 'modules'>,
   {act, subjectId}: PaperRecordTable,
 ) {
-  const {label, labelOf} = await loadPaperAct(deps.modules, act)
+  const {label, labelOf} = await loadOnPaperHandler(deps.modules, act)
   return (await labelOf?.(deps, subjectId)) ?? label
 }
 
@@ -134,6 +134,6 @@ export const buildPaperEvent = (verb: string, {subject, subjectId, unitId}: Pape
 export const parseScanIds = ({scans}: PaperRecordTable): string[] => readJson(scans)
 
 export const lateEntriesPath = '/recorded-later'
-export const ownEntriesPath = `${lateEntriesPath}/mine`
+export const entriesSignedByMePath = `${lateEntriesPath}/mine`
 export const monthlySignatureSheetPath = `${lateEntriesPath}/print`
 export const paperEntryPath = (id: string): string => `${lateEntriesPath}/${id}`

@@ -2,13 +2,13 @@
 
 import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
-import {overseerAccounts} from '#services/accounts'
-import {getComparerName, getFormEntryDate, markForComparison} from './comparison.actions.ts'
-import {buildPaperEvent, loadPaperAct, loadPaperActLabel, type PaperRecordTable} from './paper-record.ts'
+import {listOversightOfficerAccounts} from '#services/accounts'
+import {getFormEntryDate, getScanVerifierName, requireScanComparison} from './comparison.actions.ts'
+import {buildPaperEvent, loadOnPaperHandler, loadPaperEntryLabel, type PaperRecordTable} from './paper-record.ts'
 import {
   type AuthorisedSigner,
+  hasInterestInDocument,
   identifySigner,
-  isOwnMatter,
   type RecordingContext,
   type SigningPolicy,
 } from './signer.ts'
@@ -61,7 +61,7 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
   const {act, subject, subjectId, unitId, signer, doneOn, paperNumber} = entry
   const typing = buildRecordingContext(tx, deps)
   const power =
-    options.power ?? (await (await loadPaperAct(deps.modules, act)).power?.(typing, entry)) ?? emptySigningPolicy
+    options.power ?? (await (await loadOnPaperHandler(deps.modules, act)).power?.(typing, entry)) ?? emptySigningPolicy
   const isTyped = signer !== null && !options.holder
   const {
     holder = options.holder,
@@ -70,13 +70,14 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
   } = isTyped ? await identifySigner(typing, power, signer, doneOn) : {}
   if (problem) throw invalid([{field: options.field ?? 'signer', message: problem}])
   const unverified = signer !== null && !holder
-  const label = await loadPaperActLabel(typing, entry)
+  const label = await loadPaperEntryLabel(typing, entry)
   const columns = {signerId: holder?.id ?? null, signerOffice: holder?.office ?? null, unverified: Number(unverified)}
-  if (!isOwnMatter(tx.actor, power)) {
+  if (!hasInterestInDocument(tx.actor, power)) {
     const alert = {key: 'paperRecord.alert.unverified', values: {name: signer ?? '', act: {key: label}, day: doneOn}}
     if (unverified && !isOutsider) {
       const concerns =
-        (await overseerAccounts(tx.db, tx.today)).find((each) => isOwnMatter(each, power))?.accountId ?? null
+        (await listOversightOfficerAccounts(tx.db, tx.today)).find((each) => hasInterestInDocument(each, power))
+          ?.accountId ?? null
       recordAlertOnce(tx, {
         ...buildPaperEvent('unverified', entry),
         after: {paperSigner: signer},
@@ -86,7 +87,7 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
     if (!power.alert) return {...columns, comparedByName: null}
     // This type of entry no longer needs a second person to verify its scan. An earlier release may have left one
     // waiting for verification, so the verifier's name is stored if there is one.
-    const comparedByName = getComparerName(tx)
+    const comparedByName = getScanVerifierName(tx)
     const record = {...entry, ...power.about}
     if (!comparedByName) recordAlertOnce(tx, {...buildPaperEvent('uncompared', record), alert: power.alert})
     return {...columns, recordedOn: getFormEntryDate(tx), comparedByName}
@@ -99,7 +100,7 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
   return {
     ...columns,
     recordedOn: getFormEntryDate(tx),
-    comparedByName: markForComparison(tx, {
+    comparedByName: requireScanComparison(tx, {
       act,
       label: options.label ?? label,
       unitId,

@@ -4,7 +4,7 @@ import {addDays, type Day} from '#thai'
 import type {Ctx} from '#web'
 import {thaiDate} from '#web/fields'
 import {listPaperSignatures} from './paper-record.store.ts'
-import {loadPaperAct, type PaperRecordTable} from './paper-record.ts'
+import {loadOnPaperHandler, type PaperRecordTable} from './paper-record.ts'
 import {findSignerConflict, isSamePerson, type RecordingContext, type SigningPolicy} from './signer.ts'
 
 /**
@@ -30,11 +30,11 @@ export async function signerWidget({actor, clock}: RecordingContext, power: Sign
  * Creates the `widgets` callback that suggests signer names in a form with `paperFields`. The handler named by `act`
  * must define its signing policy (`power`). The callback receives no `id` if the form creates the record.
  */
-export const offerSigners =
+export const createSignerSuggestions =
   (deps: Deps, act: string, dayField = 'doneOn') =>
   async ({id = '', unitId}: {id?: string; unitId: string | null}, _: Translate, {state}: Ctx) => {
     const typing = {...deps, actor: state.caller.actor}
-    const power = await (await loadPaperAct(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
+    const power = await (await loadOnPaperHandler(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
     return {signer: power && (await signerWidget(typing, power, state.body[dayField]))}
   }
 

@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
 import {approverOffices, type Reader} from '#core'
-import {type Day, fullName, listCurrentAndFormerNames, mentionsName, nameLetters} from '#thai'
+import {type Day, fullName, listCurrentAndFormerNames, mentionsName, normalisePersonName} from '#thai'
 
 /**
  * Finds the officials and account owners whose name appears in a text. `unitIds` holds an official's unit and its
@@ -12,7 +12,7 @@ export async function findPeopleNamedInText(db: Reader, text: string, day: Day) 
     .innerJoin('unit', 'unit.id', 'official.unitId')
     .select(['official.id', 'title', 'firstName', 'surname', 'formerNames', 'unitId', 'unit.parentId'])
     .where(
-      sql<SqlBool>`(former_names is not null or instr(${nameLetters(text)}, lower(replace(first_name, ' ', ''))) > 0)`,
+      sql<SqlBool>`(former_names is not null or instr(${normalisePersonName(text)}, lower(replace(first_name, ' ', ''))) > 0)`,
     )
     .execute()
   // A role revoked with immediate effect was still held for part of that day.

@@ -2,7 +2,7 @@
 import type {Actor, Alert, AlertValue, Deps, Office, Reader} from '#core'
 import type {Message} from '#lib'
 import {excludeDepartedOfficials} from '#services/accounts'
-import {type Day, isSameName, mentionsName, nameLetters} from '#thai'
+import {type Day, isSameName, mentionsName, normalisePersonName} from '#thai'
 import {findPeopleNamedInText} from './signer.store.ts'
 
 export type PersonIdentity = {name: string; accountId?: string | null; officialId?: string | null}
@@ -94,7 +94,7 @@ export function isSamePerson(one: PersonIdentity, other: PersonIdentity): boolea
 
 const listInterestedPeople = ({concerned = [], listed = []}: DocumentInterests) => [...concerned, ...listed]
 
-export const isOwnMatter = (actor: PersonIdentity, stake: DocumentInterests): boolean =>
+export const hasInterestInDocument = (actor: PersonIdentity, stake: DocumentInterests): boolean =>
   stake.isOwnMatter === true || listInterestedPeople(stake).some((each) => isSamePerson(each, actor))
 
 /**
@@ -123,7 +123,7 @@ export async function identifySigner(
   typed: string,
   day: Day,
 ): Promise<SignerIdentification> {
-  if (nameLetters(typed) === '') return {problem: {key: 'paperRecord.signer.noName'}}
+  if (normalisePersonName(typed) === '') return {problem: {key: 'paperRecord.signer.noName'}}
   const {actor, db, clock} = typing
   const isNamed = ({name}: PersonIdentity) => mentionsName(typed, name)
   const holders = await power.holders(day)

@@ -3,7 +3,7 @@ import {stat} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {cliCommand, type Deps, pendingMigrations, translator} from '#core'
 import {hourMs, readJson} from '#lib'
-import {findFirstEventTime, findLastBackupTime, makeBackupJob, recordedBackupFiles} from '#services/backup'
+import {backupJobName, findFirstEventTime, findLastBackupTime, listRecordedBackupFiles} from '#services/backup'
 import {findLastJobAttempt, formatJobFailure} from '#services/jobs'
 import {bangkokDay, type Lang} from '#thai'
 import {buildHealthResult, type HealthCheck, type HealthResult} from './check.ts'
@@ -14,7 +14,7 @@ import {findFolderProblem} from './folders.ts'
  * outside the server's sandbox and may be able to write where the server cannot.
  */
 async function findNightlyBackupFault({db}: Deps, folder: string, lang: Lang): Promise<HealthResult | null> {
-  const job = await findLastJobAttempt(db, makeBackupJob)
+  const job = await findLastJobAttempt(db, backupJobName)
   const why = (await findFolderProblem('BACKUP_DIR', folder, lang)) ?? (job && formatJobFailure(job, translator(lang)))
   if (why) return buildHealthResult(false, 'health.backup.failed', {why})
   const {file, bytes} = readJson<{file?: string; bytes?: number}>(job?.result ?? '{}')
@@ -23,7 +23,7 @@ async function findNightlyBackupFault({db}: Deps, folder: string, lang: Lang): P
   if (!found) return buildHealthResult(false, 'health.backup.gone', {file})
   if (found.size === bytes) return null
   // The command `backup` may have replaced the job's file since.
-  const isRecorded = (await recordedBackupFiles(db)).some((made) => made.file === file && made.bytes === found.size)
+  const isRecorded = (await listRecordedBackupFiles(db)).some((made) => made.file === file && made.bytes === found.size)
   return isRecorded ? null : buildHealthResult(false, 'health.backup.changed', {file})
 }
 

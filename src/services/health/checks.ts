@@ -17,7 +17,7 @@ import type {Lang} from '#thai'
 import {checkLastBackup} from './backup-check.ts'
 import {buildHealthResult, type HealthCheck, type HealthCheckReport, type HealthResult} from './check.ts'
 import {readTrustedTime} from './clock.store.ts'
-import {findSystemClockProblem, lastEventTime} from './clock.ts'
+import {findLastEventTime, findSystemClockProblem} from './clock.ts'
 import {checkBackupDisk, checkDataDisk} from './disk-checks.ts'
 import {listFolderProblems} from './folders.ts'
 import {countMailDueBefore, hasSentMail} from './health.store.ts'
@@ -110,7 +110,7 @@ const clock: HealthCheck = async (deps) => {
   const trouble = findSystemClockProblem()
   if (trouble) return {ok: false, message: trouble}
   const stored = await readTrustedTime(deps.db)
-  const last = stored === null ? await lastEventTime(deps.db) : Date.parse(stored)
+  const last = stored === null ? await findLastEventTime(deps.db) : Date.parse(stored)
   const now = deps.clock.now()
   const back = last !== null && last > Date.parse(now) + clockToleranceMs
   return buildHealthResult(!back, back ? 'health.clock.back' : 'health.clock.ok', {now})

@@ -2,7 +2,7 @@ import {type Caller, can, type Deps, transact} from '#core'
 import {forbidden, hasClockLeapt, invalidField, newId, setTrustedTime} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {storeTrustedTime} from './clock.store.ts'
-import {clockReadings, evaluateSystemClock, findBuddhistYearProblem} from './clock.ts'
+import {evaluateSystemClock, findBuddhistYearProblem, getSystemAndTrustedTime} from './clock.ts'
 
 /**
  * Accepts the system clock after a time jump. The user enters `day` from a calendar, so that a wrong clock is not
@@ -11,7 +11,7 @@ import {clockReadings, evaluateSystemClock, findBuddhistYearProblem} from './clo
  */
 export async function confirmSystemDate(deps: Deps, caller: Caller, day: Day): Promise<void> {
   if (!can(caller.ability, 'confirm', 'Health', {})) throw forbidden()
-  const {now, last} = clockReadings()
+  const {now, last} = getSystemAndTrustedTime()
   const era = findBuddhistYearProblem()
   if (era) throw invalidField('day', era.key, era.values)
   if (day !== bangkokDay(now)) throw invalidField('day', 'health.clock.otherDay', {now})

@@ -35,7 +35,7 @@ const restoredAheadMs = 360 * dayMs
 const pollMs = 2000
 
 /** Returns the time of the newest audit event, or null if the trail or the database is empty. */
-export const lastEventTime = (db: Reader): Promise<number | null> =>
+export const findLastEventTime = (db: Reader): Promise<number | null> =>
   findNewestEventId(db).then(
     (id) => (id === null ? null : decodeTime(id)),
     (error) => (isMissingTableError(error) ? null : Promise.reject(error)),
@@ -48,13 +48,13 @@ export const lastEventTime = (db: Reader): Promise<number | null> =>
  */
 export async function evaluateSystemClock(db: Reader): Promise<string | null> {
   const stored = await readTrustedTime(db)
-  const last = stored === null ? await lastEventTime(db) : Date.parse(stored)
+  const last = stored === null ? await findLastEventTime(db) : Date.parse(stored)
   if (last === null || !hasClockLeaptSince(last, stored === null ? restoredAheadMs : undefined))
     setTrustedTime(Date.now())
   else {
     // The trusted time is saved only once a minute, so the newest audit event may be slightly later. Continue from that
     // event's time, so that new events sort after it.
-    const newest = (await lastEventTime(db)) ?? last
+    const newest = (await findLastEventTime(db)) ?? last
     setTrustedTime(1 + (newest > last && newest < last + clockDriftMs ? newest : last))
   }
   return stored
@@ -94,7 +94,10 @@ export async function watchClock(deps: Deps): Promise<() => Promise<void>> {
   }
 }
 
-export const clockReadings = () => ({now: new Date().toISOString(), last: new Date(trustedNow()).toISOString()})
+export const getSystemAndTrustedTime = () => ({
+  now: new Date().toISOString(),
+  last: new Date(trustedNow()).toISOString(),
+})
 
 export function findBuddhistYearProblem(): Message | null {
   const year = new Date().getFullYear()
@@ -105,7 +108,7 @@ export function findBuddhistYearProblem(): Message | null {
 export function findSystemClockProblem(): Message | null {
   if (isBuddhistClock()) return findBuddhistYearProblem()
   const how = {path: clockPath, command: `${cliCommand} clock confirm YYYY-MM-DD`}
-  return hasClockLeapt() ? {key: 'health.clock.leapt', values: {...clockReadings(), ...how}} : null
+  return hasClockLeapt() ? {key: 'health.clock.leapt', values: {...getSystemAndTrustedTime(), ...how}} : null
 }
 
 /**

@@ -2,7 +2,7 @@
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {type Deps, databaseSize, embeddedDatabaseFile, localServerFolder} from '#core'
-import {recordedBackupFiles} from '#services/backup'
+import {listRecordedBackupFiles} from '#services/backup'
 import {buildHealthResult, type HealthCheck} from './check.ts'
 import {findFolderProblem} from './folders.ts'
 
@@ -40,7 +40,7 @@ export const checkBackupDisk: HealthCheck = async (deps, lang) => {
 }
 
 async function estimateBackupBytes({db}: Deps): Promise<number> {
-  const [last] = await recordedBackupFiles(db, 1)
+  const [last] = await listRecordedBackupFiles(db, 1)
   return (last ?? (await databaseSize(db))).bytes
 }
 

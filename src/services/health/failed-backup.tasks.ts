@@ -1,5 +1,5 @@
 // Tells the administrator that the latest backup failed.
-import {makeBackupJob} from '#services/backup'
+import {backupJobName} from '#services/backup'
 import {findLastJobAttempt} from '#services/jobs'
 import type {ReadTasks} from '#services/tasks'
 
@@ -8,6 +8,6 @@ import type {ReadTasks} from '#services/tasks'
  * same URL as an entry of the setup checklist, so this item uses a URL of its own.
  */
 export const failedBackupTasks: ReadTasks = async ({db, config}) =>
-  !config.demo && config.backupDir && (await findLastJobAttempt(db, makeBackupJob))?.error
+  !config.demo && config.backupDir && (await findLastJobAttempt(db, backupJobName))?.error
     ? [{label: {key: 'health.backup.look'}, about: {key: 'health.title'}, href: '/health#checks'}]
     : []

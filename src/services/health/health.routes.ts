@@ -1,14 +1,14 @@
 import {can, type DatabaseSize, type Deps, databaseSize, type Translate} from '#core'
 import {forbidden, hasClockLeapt, newId, Refusal} from '#lib'
-import {isKeyCopied} from '#services/backup'
+import {isKeyFileCopyConfirmed} from '#services/backup'
 import {formatFileSize} from '#services/files'
-import {formatJobFailure, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
+import {countJobsByState, formatJobFailure, jobRow, listUnfinishedJobs} from '#services/jobs'
 import {type Ctx, fact, field, formGroup, formModel, pageHead, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
 import {type CheckStatus, type HealthCheckReport, needsAttention, statusOfCheck} from './check.ts'
 import {runHealthChecks} from './checks.ts'
 import {confirmSystemDate} from './clock.actions.ts'
-import {clockPath, clockReadings, findBuddhistYearProblem} from './clock.ts'
+import {clockPath, findBuddhistYearProblem, getSystemAndTrustedTime} from './clock.ts'
 
 /**
  * Registers the administrator's `/health` page and the clock confirmation form. Requests without a session are answered
@@ -31,7 +31,9 @@ export function healthRoutes(router: Routes, deps: Deps): void {
       if (trouble) throw new Refusal('conflict', trouble)
     },
     fields: {day: field.date({label: 'health.clock.day'})},
-    page: (_, t) => ({lead: t(hasClockLeapt() ? 'health.clock.ask' : 'health.clock.believed', clockReadings())}),
+    page: (_, t) => ({
+      lead: t(hasClockLeapt() ? 'health.clock.ask' : 'health.clock.believed', getSystemAndTrustedTime()),
+    }),
     handle: (caller, {day}) => confirmSystemDate(deps, caller, day),
   })
 }
@@ -40,10 +42,10 @@ async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
   if (!can(caller.ability, 'read', 'Health', {})) throw forbidden()
   const [isCopied, checks, counts, jobs, size] = await Promise.all([
-    isKeyCopied(deps.db),
+    isKeyFileCopyConfirmed(deps.db),
     runHealthChecks(deps, lang),
-    jobCounts(deps.db),
-    unfinishedJobs(deps.db),
+    countJobsByState(deps.db),
+    listUnfinishedJobs(deps.db),
     databaseSize(deps.db),
   ])
   const {dataDir, backupDir, secretFile} = deps.config
@@ -64,7 +66,7 @@ async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {
 type Health = {
   checks: HealthCheckReport[]
   counts: Record<string, number>
-  jobs: Awaited<ReturnType<typeof unfinishedJobs>>
+  jobs: Awaited<ReturnType<typeof listUnfinishedJobs>>
   size: DatabaseSize
   dataDir: string
   /** Whether there is a folder for backups. */

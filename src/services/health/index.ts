@@ -2,7 +2,7 @@
 
 import {canSome, type Deps, hasRole, type Module} from '#core'
 import {once} from '#lib'
-import {defineTaskSource, whoCan} from '#services/tasks'
+import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import type {Middleware} from '#web'
 import type {HealthCheck} from './check.ts'
 import {selectClockConfirmations} from './clock.store.ts'
@@ -43,7 +43,7 @@ export const health: Module = {
       readable: (db, ability) => (canSome(ability, 'read', 'Health') ? selectClockConfirmations(db) : null),
     },
   },
-  tasks: [defineTaskSource(whoCan('read', 'Health'), failedBackupTasks)],
+  tasks: [defineTaskSource(audienceWithPermission('read', 'Health'), failedBackupTasks)],
   nav: [
     {
       label: 'health.nav',

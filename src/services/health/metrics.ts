@@ -5,7 +5,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {collectDefaultMetrics, Gauge, Histogram, Registry} from 'prom-client'
 import type {Deps} from '#core'
 import {findLastBackupTime} from '#services/backup'
-import {jobCounts} from '#services/jobs'
+import {countJobsByState} from '#services/jobs'
 import type {Ctx, Middleware} from '#web'
 import {runHealthChecks} from './checks.ts'
 import {countMailDueBefore} from './health.store.ts'
@@ -57,7 +57,7 @@ async function collectInstallationMetrics(deps: Deps): Promise<string> {
   const read = await Promise.race([
     Promise.all([
       runHealthChecks(deps),
-      jobCounts(db),
+      countJobsByState(db),
       findLastBackupTime(db),
       countMailDueBefore(db, clock.now()),
     ]).catch(() => null),

@@ -1,7 +1,7 @@
 // Finds tasks in the help guides, by the user's current page or by search terms.
 import type {Actor} from '#core'
 import {createObjectCache} from '#lib'
-import {type Lang, searchText, splitWords} from '#thai'
+import {buildNormalisedSearchText, type Lang, splitWords} from '#thai'
 import {guideNames, loadManualPage, type ManualPage, type ManualSection, manualSectionPath} from './manual.ts'
 
 /**
@@ -48,8 +48,8 @@ const cachedKeys = createObjectCache<ManualSection, {title: string; text: string
 
 const getSearchKeys = (task: ManualSection) =>
   cachedKeys(task, '', () => ({
-    title: searchText(task.title, ...task.keywords),
-    text: searchText(task.title, task.markdown.replace(/\]\([^)]*\)|[*`[]/g, '')),
+    title: buildNormalisedSearchText(task.title, ...task.keywords),
+    text: buildNormalisedSearchText(task.title, task.markdown.replace(/\]\([^)]*\)|[*`[]/g, '')),
   }))
 
 const containsAllWords = (key: string, queryVariants: string[][]) =>

@@ -11,7 +11,7 @@ import {
 } from '#core'
 import type {Lang} from '#thai'
 import {selectReadableIds} from './readable-records.store.ts'
-import {describeValue, findTrailFieldLabel, listReferencedIds, type RecordNames} from './text.ts'
+import {findTrailFieldLabel, formatAuditFieldValue, listReferencedIds, type RecordNames} from './text.ts'
 import {findReadableEventSubjects} from './trail-list.store.ts'
 
 export type AuditFieldChange = {field: string; label: string; before: string | null; after: string | null}
@@ -33,8 +33,8 @@ export function listVisibleChanges(
   // should be shown first.
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): AuditFieldChange[] => {
     const label = may(field) ? findTrailFieldLabel(event.subject, field, t, kind) : null
-    const was = describeValue(field, before[field], lang, names, kind)
-    const is = describeValue(field, after[field], lang, names, kind)
+    const was = formatAuditFieldValue(field, before[field], lang, names, kind)
+    const is = formatAuditFieldValue(field, after[field], lang, names, kind)
     const isShown = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)
     return isShown ? [{field, label, before: was, after: is}] : []
   })
@@ -109,7 +109,8 @@ export async function describeChangedFields(
   const kind = kinds.get(subject)
   return Object.keys(before ?? after).flatMap((field) => {
     const label = findTrailFieldLabel(subject, field, translator('th'), kind)
-    const text = (value: unknown) => describeValue(field, value, 'th', (_, id) => names.get(id) ?? null, kind) ?? null
+    const text = (value: unknown) =>
+      formatAuditFieldValue(field, value, 'th', (_, id) => names.get(id) ?? null, kind) ?? null
     const change = {before: text(before?.[field]), after: text(after[field])}
     return label && change.before !== change.after ? {field, label, ...change} : []
   })

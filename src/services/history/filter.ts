@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {idPattern, type Problem} from '#lib'
 import {addDays, bangkokInstant, type Day} from '#thai'
 import {withQuery} from '#web'
-import {optionalText, optionalThaiDate, zodProblems} from '#web/fields'
+import {optionalText, optionalThaiDate, zodErrorToFieldErrors} from '#web/fields'
 import type {EventFilter} from './trail-list.store.ts'
 
 export type TrailFilter = {
@@ -36,7 +36,7 @@ export function parseTrailFilter(query: Record<string, unknown>): {
   const input = Object.fromEntries(names.map((name) => [name, typeof query[name] === 'string' ? query[name] : '']))
   const parsed = schema.safeParse(input)
   if (parsed.success) return {filter: parsed.data, problems: [], mistyped: {}}
-  const problems = zodProblems(parsed.error)
+  const problems = zodErrorToFieldErrors(parsed.error)
   const mistyped = Object.fromEntries(problems.map(({field}) => [field, String(input[field])]))
   for (const {field} of problems) input[field] = ''
   const filter = schema.safeParse(input)

@@ -12,8 +12,14 @@ export {applyDisclosureRules, type DisclosedRow, findReadableRecordIds, loadDisc
 export {filesEncryptedAfterEvent} from './file-names.store.ts'
 export {parseBeforeCursor, toEventFilter} from './filter.ts'
 export {loadReadableRecordSets, selectReadableIds} from './readable-records.store.ts'
-export {describeEventType, describeValue, findTrailFieldLabel, type RecordNames, subjectOfField} from './text.ts'
-export {historyModel, loadRemovedRecordTimeline, loadTimeline, type RecordTimeline} from './timeline.ts'
+export {
+  describeEventType,
+  findTrailFieldLabel,
+  formatAuditFieldValue,
+  getReferencedRecordType,
+  type RecordNames,
+} from './text.ts'
+export {loadRemovedRecordTimeline, loadTimeline, type RecordTimeline, toHistoryViewModel} from './timeline.ts'
 export {findReadableEventSubjects, listReadableEvents} from './trail-list.store.ts'
 
 export const history: Module = {

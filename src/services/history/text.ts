@@ -120,7 +120,7 @@ const matterFields = new Set(['joinedToId', 'aboutId'])
 /** Looks up a record's name by subject and id. Used to display fields that hold an id, such as `unitId`. */
 export type RecordNames = (subject: string, id: string) => string | null
 
-export const subjectOfField = (field: string): string | null => {
+export const getReferencedRecordType = (field: string): string | null => {
   if (unitFields.has(field)) return 'Unit'
   if (matterFields.has(field)) return 'Matter'
   return field.endsWith('Id') ? field.charAt(0).toUpperCase() + field.slice(1, -2) : null
@@ -129,7 +129,7 @@ export const subjectOfField = (field: string): string | null => {
 /** Lists the records that an audit event's fields refer to, as pairs of record type and id. */
 export function listReferencedIds(fields: Record<string, unknown>): [subject: string, id: string][] {
   return Object.entries(fields).flatMap(([field, value]): [string, string][] => {
-    const subject = subjectOfField(field)
+    const subject = getReferencedRecordType(field)
     const ids = [value].flat().filter((each) => typeof each === 'string' && idPattern.test(each))
     return subject ? ids.map((id) => [subject, String(id)]) : []
   })
@@ -145,7 +145,7 @@ const isEmptyValue = (value: unknown): boolean =>
  * Formats an event's field value for display. Returns undefined if the value cannot be shown as text, and null if it is
  * empty.
  */
-export function describeValue(
+export function formatAuditFieldValue(
   field: string,
   value: unknown,
   lang: Lang,
@@ -170,7 +170,7 @@ function describeList(
   kind: KindMessages,
 ): string | undefined {
   const texts = values
-    .map((value) => describeValue(field, value, lang, names, kind))
+    .map((value) => formatAuditFieldValue(field, value, lang, names, kind))
     .filter((each) => typeof each === 'string')
   return texts.length === values.length ? texts.join(', ') : undefined
 }
@@ -183,7 +183,7 @@ function describeNumber(field: string, value: number, lang: Lang): string {
 function describeText(field: string, value: string, lang: Lang, names: RecordNames): string | undefined {
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (instantForm.test(value) && !Number.isNaN(Date.parse(value))) return formatInstant(value, lang)
-  if (idPattern.test(value)) return names(subjectOfField(field) ?? '', value) ?? undefined
+  if (idPattern.test(value)) return names(getReferencedRecordType(field) ?? '', value) ?? undefined
   if (field === 'mediaType') return mediaTypeLabel(value)
   const key = `${field}.${value}`
   return translatedKeys().values.has(key) ? translator(lang)(`trail.value.${key}`) : value

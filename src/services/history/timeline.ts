@@ -30,7 +30,7 @@ type TimelineEvent = {
 export type RecordTimeline = {events: TimelineEvent[]; all: string | null}
 
 /** Converts a timeline to the `history` and `allHistory` properties of a record page's view model. */
-export const historyModel = ({events, all}: RecordTimeline) => ({history: events, allHistory: all})
+export const toHistoryViewModel = ({events, all}: RecordTimeline) => ({history: events, allHistory: all})
 
 const defaultEventLimit = maxRecordEvents - 1
 const cachedEvents = createObjectCache<Ability, ReturnType<typeof createRecordEventsQuery> | null>(200)

@@ -76,7 +76,7 @@ const newestPages = 4
  * checking only for the few record types in those events. Returns null if the user may read too few of the events to
  * fill a page.
  */
-export async function findPageAmongNewest(
+export async function findPageOfRecentEvents(
   db: Reader,
   ability: Ability,
   kinds: ReadonlyMap<string, RecordKind>,
@@ -209,7 +209,7 @@ export async function readDemoEventTimes(db: Reader, events: EventTable[]): Prom
   return new Map(rows.map(({eventId, body}) => [eventId, readJson<Payload>(body).storyAt]))
 }
 
-export const subjectOfEvent = (db: Reader, id: string) =>
+export const findEventRecordType = (db: Reader, id: string) =>
   db.selectFrom('event').select('subject').where('id', '=', id).executeTakeFirst()
 
 /**

@@ -109,7 +109,7 @@ const buildSortedOptions = (values: string[], textOf: (value: string) => string,
 const cachedTypes = createObjectCache<Kinds, Option[]>(2)
 const cachedSubjects = createObjectCache<Kinds, Option[]>(2)
 
-export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string[], lang: Lang) {
+export function buildTrailFilters(filter: TrailFilter, kinds: Kinds, subjects: string[], lang: Lang) {
   const t = translator(lang)
   const types = cachedTypes(kinds, lang, () =>
     buildSortedOptions(listFilterableEventTypes(kinds.values()), (type) => describeEventType(type, t), lang),
@@ -139,7 +139,7 @@ export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string
 }
 
 function buildFiltersModel({filter, kinds, subjects, problems, mistyped, lang}: TrailList, t: Translate) {
-  const {filters, chosen, count, keep} = trailFilters(filter, kinds, subjects ?? [], lang)
+  const {filters, chosen, count, keep} = buildTrailFilters(filter, kinds, subjects ?? [], lang)
   const fields = subjects && filtersForm(filters, {...chosen, ...mistyped}, problems, t).list
   return {action: '/trail', href: withQuery('/trail/filters', trailFilterParameters(filter)), count, keep, fields}
 }

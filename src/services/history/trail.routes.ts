@@ -7,14 +7,14 @@ import {removeWithheldFileNames} from './file-names.store.ts'
 import {parseBeforeCursor, parseTrailFilter, type TrailFilter, toEventFilter} from './filter.ts'
 import {loadReadableRecordSets, type ReadableRecordSet, selectReadableIds} from './readable-records.store.ts'
 import type {RecordNames} from './text.ts'
-import {eventPage, trailFilters, trailPage} from './trail.page.ts'
+import {buildTrailFilters, eventPage, trailPage} from './trail.page.ts'
 import {
-  findPageAmongNewest,
+  findEventRecordType,
+  findPageOfRecentEvents,
   findReadableEvent,
   findReadableEventSubjects,
   listReadableEvents,
   readDemoEventTimes,
-  subjectOfEvent,
 } from './trail-list.store.ts'
 
 const pageSize = 50
@@ -26,7 +26,12 @@ export function trailRoutes(router: Routes, deps: Deps): void {
     view: 'history/event/index',
     page: (ctx) => loadEvents(ctx, deps),
     filters: (ctx) =>
-      trailFilters(parseTrailFilter(ctx.query).filter, recordKinds(deps), readableSubjects(ctx, deps), ctx.state.lang),
+      buildTrailFilters(
+        parseTrailFilter(ctx.query).filter,
+        recordKinds(deps),
+        readableSubjects(ctx, deps),
+        ctx.state.lang,
+      ),
   })
   router.get('/trail/:id', (ctx) => showEvent(ctx, deps))
 }
@@ -44,7 +49,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   // the newest events would rarely fill a page.
   const readsMuch = caller.actor.grants.length > 0 && filter.subject === null && filter.id === null
   const found =
-    (readsMuch && (await findPageAmongNewest(deps.db, caller.ability, kinds, ...page))) ||
+    (readsMuch && (await findPageOfRecentEvents(deps.db, caller.ability, kinds, ...page))) ||
     (await listReadableEvents(deps.db, caller.ability, await loadFilteredRecordSets(deps, ctx, filter), ...page))
   const events = found.slice(0, pageSize)
   const names = await loadEventRecordNames(deps, kinds, events, ctx)
@@ -112,7 +117,7 @@ async function showEvent(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
   const id = String(ctx.params.id)
   const kinds = recordKinds(deps)
-  const kind = kinds.get((await subjectOfEvent(deps.db, id))?.subject ?? '')
+  const kind = kinds.get((await findEventRecordType(deps.db, id))?.subject ?? '')
   const readable = selectReadableIds(deps.db, caller.ability, kind)
   const found = readable && (await findReadableEvent(deps.db, caller.ability, id, readable))
   if (!kind || !found) throw notFound()

@@ -1,6 +1,6 @@
 // The template workbook that an upload form offers for download, with the headings and an optional example row.
 import {langs, translator} from '#core'
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {type Column, type ImportTarget, periodSheetName} from '#lib/tables'
 import {type Ctx, sendWorkbook, translatorFor} from '#web'
 
@@ -18,7 +18,7 @@ export async function sendExampleWorkbook(
   ctx: Ctx,
   title: string,
   columns: readonly Pick<Column, 'heading' | 'field'>[],
-  row?: Record<string, WrittenCell>,
+  row?: Record<string, ExportCellValue>,
   target?: ImportTarget,
 ) {
   const t = translatorFor(ctx)

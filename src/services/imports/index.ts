@@ -1,6 +1,6 @@
 // Imports uploaded tables, asks the user about unrecognised columns and values, and saves the answers.
 import type {Module} from '#core'
-import {tableAnswers} from './answer/answer.ts'
+import {savedImportAnswers} from './answer/answer.ts'
 import {uploadedTables} from './upload/upload.ts'
 
 export {hashQuestionKey, type ImportScope, loadSavedImportAnswers, saveImportAnswers} from './answer/answer.ts'
@@ -13,7 +13,7 @@ export {
   loadUploadedFile,
   parseTableFile,
   receiveTable,
-  saveImportReading,
+  saveImportParseResult,
 } from './upload/upload.actions.ts'
 export type {ImportHandler, UploadReference} from './upload/upload.intake.ts'
 export {buildImportPanel, tableUploadField} from './upload/upload.page.ts'
@@ -42,10 +42,10 @@ export const imports: Module = {
       }
     },
   },
-  records: {...uploadedTables.record, ...tableAnswers.record},
+  records: {...uploadedTables.record, ...savedImportAnswers.record},
 }
 
 export {listExportedHeadings, sendExampleWorkbook} from './example-workbook.ts'
-export {addRowNote, countRowNotes, differingFields, noteExistingRow} from './row-notes.ts'
+export {addRowNote, countRowNotes, listDifferingFields, noteExistingRow} from './row-notes.ts'
 export {buildImportFormOptions, importPreviewOptions} from './upload-form.ts'
 export {type RowCheckResult, readAllRowsOrReject} from './whole-table.ts'

@@ -1,12 +1,12 @@
 // Import questions and answers in the format used by the command line and API clients.
 import type {Translate} from '#core'
 import {
+  buildImportMessage,
   findAnswerChoice,
   type ImportAnswers,
   type ImportQuestion,
-  openQuestions,
+  listUnansweredImportQuestions,
   type TableReadReport,
-  tableMessage,
 } from '#lib/tables'
 
 /**
@@ -24,7 +24,7 @@ export type QuestionView = {
 
 /** Returns the unanswered questions of an import, translated. */
 export const buildQuestionViews = (reading: TableReadReport, t: Translate): QuestionView[] =>
-  openQuestions(reading).map(({id, asks, column, value, choices, rows}) => ({
+  listUnansweredImportQuestions(reading).map(({id, asks, column, value, choices, rows}) => ({
     id,
     question: t(asks.key, asks.values),
     ...(column !== undefined && {column}),
@@ -43,6 +43,6 @@ export const matchAnswersToQuestions = (
 ): ImportQuestion[] =>
   Object.entries(answers).flatMap(([id, answer]) => {
     const question = questions.find((each) => each.id === id && findAnswerChoice(each.choices, answer))
-    if (!question) remarks.push({problem: tableMessage('remark.notAsked', {id})})
+    if (!question) remarks.push({problem: buildImportMessage('remark.notAsked', {id})})
     return question ?? []
   })

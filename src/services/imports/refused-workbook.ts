@@ -2,8 +2,8 @@
 // again.
 
 import {langs, type Translate, translator} from '#core'
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type CellProblem, formatRowPositions, type PlainTable} from '#lib/tables'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
+import {type CellProblem, formatRowPositions, type ImportedTableExtract} from '#lib/tables'
 import type {Lang} from '#thai'
 
 type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
@@ -15,14 +15,14 @@ const reasonWidth = 48
 const cellWidth = 18
 
 /** An output column: either a column of the uploaded file, or the errors for such a column. */
-type OutputColumn = {heading: string; width: number; cell(row: RefusedRow): WrittenCell}
+type OutputColumn = {heading: string; width: number; cell(row: RefusedRow): ExportCellValue}
 
 /**
  * Builds an `.xlsx` file of the rejected rows. Every cell is text, so that formulas and scripts never run. The original
  * headings are kept so that the corrected file can be uploaded again; the error columns are then ignored.
  */
 export function buildRejectedRowsWorkbook(
-  table: PlainTable,
+  table: ImportedTableExtract,
   refused: readonly RefusedRow[],
   lang: Lang,
 ): Promise<Uint8Array> {
@@ -42,7 +42,7 @@ export function buildRejectedRowsWorkbook(
  * column that has errors is followed by an extra column with the error messages.
  */
 function buildOutputColumns(
-  {headings, columns, cells, sheets}: PlainTable,
+  {headings, columns, cells, sheets}: ImportedTableExtract,
   refused: readonly RefusedRow[],
   t: Translate,
 ): OutputColumn[] {
@@ -66,7 +66,7 @@ function buildOutputColumns(
   return [...written, ...[...withReasons].map(reasons), number]
 }
 
-const formatColumnErrors = (problems: readonly Reason[], column: string, t: Translate): WrittenCell =>
+const formatColumnErrors = (problems: readonly Reason[], column: string, t: Translate): ExportCellValue =>
   problems
     .filter((problem) => problem.column === column)
     .map(({problem, hint}) => [problem, hint].flatMap((each) => (each ? [t(each.key, each.values)] : [])).join('\n'))

@@ -3,18 +3,18 @@ import type {Translate} from '#core'
 import {
   type Column,
   formatRowPositions,
-  type NoteKind,
-  noteKinds,
+  type ImportRowNoteKind,
+  importRowNoteKinds,
   type RowNote,
   type TableReadReport,
   truncateAndMaskIds,
 } from '#lib/tables'
-import {sameText} from '#thai'
+import {isSameNormalisedText} from '#thai'
 
 const maxListed = 200
 
 /** Adds a note about a row to the parse result, for `buildImportPanel` to display. */
-export function addRowNote(reading: TableReadReport, kind: NoteKind, {place, name, message}: RowNote): void {
+export function addRowNote(reading: TableReadReport, kind: ImportRowNoteKind, {place, name, message}: RowNote): void {
   reading.notes ??= {}
   reading.notes[kind] ??= {count: 0, rows: []}
   const notes = reading.notes[kind]
@@ -23,9 +23,11 @@ export function addRowNote(reading: TableReadReport, kind: NoteKind, {place, nam
 }
 
 /** Lists the fields in which an imported row differs from the stored record. Empty cells are ignored. */
-export const differingFields = (row: object, stored: object): string[] =>
+export const listDifferingFields = (row: object, stored: object): string[] =>
   Object.entries(row).flatMap(([field, value = null]) =>
-    value !== null && value !== '' && field in stored && !sameText(value, Reflect.get(stored, field)) ? field : [],
+    value !== null && value !== '' && field in stored && !isSameNormalisedText(value, Reflect.get(stored, field))
+      ? field
+      : [],
   )
 
 /** Notes that a row was skipped because its record already exists, naming any columns that differ. */
@@ -40,14 +42,14 @@ export function noteExistingRow(
   else addRowNote(reading, 'known', row)
 }
 
-export const countRowNotes = ({notes}: TableReadReport, ...kinds: NoteKind[]): number =>
+export const countRowNotes = ({notes}: TableReadReport, ...kinds: ImportRowNoteKind[]): number =>
   kinds.reduce((sum, kind) => sum + (notes?.[kind]?.count ?? 0), 0)
 
-export const listUnreadColumns = ({questions}: TableReadReport): string[] =>
+export const listIgnoredImportColumns = ({questions}: TableReadReport): string[] =>
   questions.flatMap(({samples, answer, column = ''}) => (samples && (answer ?? 'unread') === 'unread' ? column : []))
 
 export const buildRowNoteViews = ({notes, sheets}: TableReadReport, t: Translate) =>
-  noteKinds.flatMap((kind) => {
+  importRowNoteKinds.flatMap((kind) => {
     if (!notes?.[kind]) return []
     const {count, rows} = notes[kind]
     return {

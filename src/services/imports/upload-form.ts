@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {truncateAndMaskIds} from '#lib/tables'
 import {type Ctx, redirectAfterChange, type Submission, translatorFor, wantsJson} from '#web'
-import {buildRowNoteViews, listUnreadColumns} from './row-notes.ts'
+import {buildRowNoteViews, listIgnoredImportColumns} from './row-notes.ts'
 import {receiveTable, type TableUploadResult} from './upload/upload.actions.ts'
 
 /** Form options for an upload form whose own handler calls `receiveTable`. */
@@ -32,7 +32,7 @@ export const buildImportFormOptions = <R, I>(
 async function respond({location, flash, created, reading}: TableUploadResult, _: unknown, ctx: Ctx): Promise<void> {
   if (!reading) return redirectAfterChange(ctx, location, flash, created)
   const t = translatorFor(ctx)
-  const unread = listUnreadColumns(reading)
+  const unread = listIgnoredImportColumns(reading)
   const values = {result: flash ? t(flash.key, flash.values) : '', names: truncateAndMaskIds(unread.join(', '))}
   await redirectAfterChange(ctx, location, unread.length > 0 ? {key: 'table.takenWithout', values} : flash, created)
   if (!wantsJson(ctx)) return

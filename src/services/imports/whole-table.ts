@@ -1,12 +1,19 @@
 // All-or-nothing imports, in which one invalid cell rejects the whole table.
 import {type Translate, translator} from '#core'
 import {invalid, type Message, type Problem, Refusal} from '#lib'
-import {type Column, cleanCell, formatRowPositions, type NoteKind, type ParsedTable, type TableRow} from '#lib/tables'
+import {
+  type Column,
+  cleanCell,
+  formatRowPositions,
+  type ImportRowNoteKind,
+  type ParsedTable,
+  type TableRow,
+} from '#lib/tables'
 import {field, parseFields, type RequestState} from '#web'
 import {addRowNote, noteExistingRow} from './row-notes.ts'
 
 /**
- * The outcome of checking one imported row; see `noteKinds`. In an import without a preview, `unmatched` and `skipped`
+ * The outcome of checking one imported row; see `importRowNoteKinds`. In an import without a preview, `unmatched` and `skipped`
  * reject the whole table.
  */
 export type RowCheckResult<T> = {
@@ -51,7 +58,7 @@ export async function readAllRowsOrReject<T>(
     const about = {place: row.place, name: formatRowName(row, keys)}
     const messages = {unmatched: unmatched?.message, outside, skipped: skipped?.message, noted}
     for (const [kind, message = []] of Object.entries(messages))
-      if ([message].flat().length > 0) addRowNote(reading, kind as NoteKind, {...about, message})
+      if ([message].flat().length > 0) addRowNote(reading, kind as ImportRowNoteKind, {...about, message})
     if (known) noteExistingRow(reading, about, columns, known === true ? [] : known)
     isWrong ||= row.problems.length + found.length > 0
     for (const cell of collectColumnProblems(row, columns, found.concat(unmatched ?? skipped ?? []))) {

@@ -61,7 +61,7 @@ export async function countProblemJobs(db: Reader, {late, since}: {late: string;
  * Lists the newest unfinished jobs for the administrator. Failures come first, because the scheduled nightly jobs alone
  * would fill the page.
  */
-export const unfinishedJobs = (db: Reader) =>
+export const listUnfinishedJobs = (db: Reader) =>
   selectNonSecretJobs(db)
     .select([...summaryColumns, 'error'])
     .where('state', 'in', ['waiting', 'running', 'failed'])
@@ -81,7 +81,7 @@ export const findLastJobAttempt = (db: Reader, kind: string) =>
     .executeTakeFirst()
 
 /** How many jobs are in each state. */
-export async function jobCounts(db: Reader) {
+export async function countJobsByState(db: Reader) {
   const counts = await selectNonSecretJobs(db)
     .select(['state', (select) => select.fn.countAll<number | string>().as('count')])
     .groupBy('state')

@@ -9,7 +9,7 @@ export type JobProgress = {state: JobState; percent: number; said: Message | nul
 /**
  * Loads a job's progress for the page of the record that the job works on. The calling page must check the permission.
  */
-export async function jobProgress(db: Reader, id: string): Promise<JobProgress | null> {
+export async function loadJobProgress(db: Reader, id: string): Promise<JobProgress | null> {
   const job = await findJobStatus(db, id)
   if (!job) return null
   const here = job.state === 'running' ? getLocalJobProgress(id) : null

@@ -1,6 +1,6 @@
 // Recalculates stored search and sort keys after a release has changed how they are generated.
 import {
-  anyTable,
+  asUntypedDatabase,
   changeMany,
   type Deps,
   hasChangedFields,
@@ -31,7 +31,7 @@ export async function rebuildDerivedKeys<T extends TableName>(
   let renewed = 0
   for (let after = ''; !run.signal.aborted; ) {
     const {last, count} = await transact(deps, run.caller, async (tx) => {
-      const some = anyTable(tx.db)
+      const some = asUntypedDatabase(tx.db)
         .selectFrom(table as 'any')
         .selectAll()
         .where('id', '>', after)

@@ -1,6 +1,6 @@
 // Filters, sorts and groups the rows of a list in memory. The rows are already limited to those that the user may see.
-import {type Arrangement, columnsInUse} from './arrangement.ts'
-import {hiddenValue, isKnownGroupKey, type ListColumn, listGroupKey, sortValues} from './list-column.ts'
+import {type ListArrangement, listSortAndGroupColumns} from './arrangement.ts'
+import {getRowGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortValues} from './list-column.ts'
 
 /** The columns and data source that a list provides, so that users can sort its rows or count them by group. */
 export type ListSource<Row> = {
@@ -19,17 +19,17 @@ export type ListSource<Row> = {
 /**
  * Returns the selected rows in the requested order, or null if the user requested no sorting, counting or selection.
  */
-export async function readArrangedRows<Row>(source: ListSource<Row>, arrangement: Arrangement<Row>) {
+export async function readSortedFilteredRows<Row>(source: ListSource<Row>, arrangement: ListArrangement<Row>) {
   const {sort, countBy, selections} = arrangement
-  const inUse = columnsInUse(arrangement)
+  const inUse = listSortAndGroupColumns(arrangement)
   if (inUse.length === 0 && !source.filtersInMemory) return null
-  const summed = countBy.length > 0 ? summedColumns(source) : []
+  const summed = countBy.length > 0 ? listSummedColumns(source) : []
   const all = await source.readAll([...inUse, ...summed].map(({name}) => name))
-  const rows = all.filter((row) => selections.every(({column, key}) => listGroupKey(column, row) === key))
+  const rows = all.filter((row) => selections.every(({column, key}) => getRowGroupKey(column, row) === key))
   return sort && countBy.length === 0 ? sortRows(rows, sort.column, sort.isDescending) : rows
 }
 
-export const summedColumns = <Row>({columns}: ListSource<Row>) => columns.filter(({summed}) => summed)
+export const listSummedColumns = <Row>({columns}: ListSource<Row>) => columns.filter(({summed}) => summed)
 
 /** Rows with equal values keep their order. Rows whose value is hidden or not recorded come last in both directions. */
 export function sortRows<Row>(rows: readonly Row[], column: ListColumn<Row>, isDescending: boolean): Row[] {
@@ -55,15 +55,15 @@ export type CountedGroup = {key: string; count: number; sums: number[]; groups: 
  * Groups rows by up to two columns and counts each group. The result is the root group, which holds the grand total and
  * has an empty key.
  */
-export function countRows<Row>(
+export function countRowsByGroup<Row>(
   rows: readonly Row[],
   [column, ...further]: readonly ListColumn<Row>[],
   summed: readonly ListColumn<Row>[],
 ): CountedGroup {
   const sums = summed.map(({value}) => rows.map(value).reduce(addNumber, 0))
   if (!column) return {key: '', count: rows.length, sums, groups: []}
-  const byKey = Map.groupBy(rows, (row) => listGroupKey(column, row))
-  const countKey = (key: string) => ({...countRows(byKey.get(key) ?? [], further, summed), key})
+  const byKey = Map.groupBy(rows, (row) => getRowGroupKey(column, row))
+  const countKey = (key: string) => ({...countRowsByGroup(byKey.get(key) ?? [], further, summed), key})
   const keys = [...byKey.keys()]
   const known = sortValues(column, keys.filter(isKnownGroupKey)).map(countKey)
   // Values without an order of their own, such as agencies, are listed with the largest group first.

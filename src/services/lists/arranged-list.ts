@@ -1,8 +1,13 @@
 // Adds sorting and counting to the page of a list.
 import {buildPager, type Ctx, parseQueryParams, translatorFor, withQuery} from '#web'
-import {type ListSource, readArrangedRows} from './arrange-rows.ts'
-import {arrangementChips, arrangementModel, countsModel} from './arrangement.page.ts'
-import {type Arrangement, arrangementParameters, isArrangementParameter, readArrangement} from './arrangement.ts'
+import {type ListSource, readSortedFilteredRows} from './arrange-rows.ts'
+import {buildGroupCountsTable, buildSortAndGroupChips, buildSortAndGroupMenus} from './arrangement.page.ts'
+import {
+  isArrangementParameter,
+  type ListArrangement,
+  parseListArrangement,
+  toSortAndGroupParams,
+} from './arrangement.ts'
 
 type Paging = {
   /** The number of rows on a page. Without it, all rows are on one page. */
@@ -40,18 +45,18 @@ const skipParameter = 'skip'
  * Applies the sorting, counting and selection requested in the URL. `rows` is the page to show, or null if nothing was
  * requested and the list should load its page as usual. In both cases, pass the finished view model through `complete`.
  */
-export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging: Paging = {}) {
+export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource<Row>, paging: Paging = {}) {
   const {pageSize = Number.POSITIVE_INFINITY, pagingParameters = ['after', 'before']} = paging
   const {path} = ctx
   const query = parseQueryParams(ctx)
   const t = translatorFor(ctx)
-  const arrangement = readArrangement(query, source.columns)
-  const all = await readArrangedRows(source, arrangement)
+  const arrangement = parseListArrangement(query, source.columns)
+  const all = await readSortedFilteredRows(source, arrangement)
   const ownParameters = Object.entries(query).filter(
     ([name]) => !isArrangementParameter(name) && name !== skipParameter && !pagingParameters.includes(name),
   )
-  const linkTo = (change: Partial<Arrangement<Row>>, ...more: [string, string][]) =>
-    withQuery(path, [...ownParameters, ...arrangementParameters({...arrangement, ...change}), ...more])
+  const linkTo = (change: Partial<ListArrangement<Row>>, ...more: [string, string][]) =>
+    withQuery(path, [...ownParameters, ...toSortAndGroupParams({...arrangement, ...change}), ...more])
   const view = {source, arrangement, linkTo, t}
   const skipped = /^\d{1,9}$/.test(query[skipParameter] ?? '') ? Number(query[skipParameter]) : 0
   const isCounted = arrangement.countBy.length > 0
@@ -59,11 +64,11 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
   function arrangedParts(page: ListModel, total: number): object {
     const hasNext = !isCounted && skipped + pageSize < total
     const next = hasNext ? linkTo({}, [skipParameter, String(skipped + pageSize)]) : null
-    const carried = carryParameters(page, path, arrangementParameters(arrangement))
+    const carried = carryParameters(page, path, toSortAndGroupParams(arrangement))
     return {
       ...carried,
       ...(arrangement.selections.length > 0 && {lead: t('list.selected', {count: total})}),
-      chips: [...carried.chips, ...arrangementChips(view)],
+      chips: [...carried.chips, ...buildSortAndGroupChips(view)],
       ...(carried.export && 'href' in carried.export && {export: {...carried.export, count: isCounted ? null : total}}),
       total,
       next,
@@ -79,21 +84,21 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
      */
     total: all?.length ?? null,
     /** The current sorting and counting as query parameters, for links that `complete` does not update. */
-    parameters: arrangementParameters(arrangement),
+    parameters: toSortAndGroupParams(arrangement),
     /**
      * Adds the current sorting and counting to links that `complete` does not update, such as year links or a filter
      * menu.
      */
     keptIn: <Part extends Link>(links: readonly Part[]): readonly Part[] =>
       all
-        ? links.map((link) => ({...link, href: withArrangement(link.href, arrangementParameters(arrangement))}))
+        ? links.map((link) => ({...link, href: withArrangement(link.href, toSortAndGroupParams(arrangement))}))
         : links,
     /**
      * Adds `arrangement` and `counts` to the view model. If the list is sorted or counted, also replaces the pager and
      * adds filter chips.
      */
     complete<Page extends ListModel>(page: Page) {
-      const model = arrangementModel(view)
+      const model = buildSortAndGroupMenus(view)
       const {columns} = page
       const sortLinks: object | undefined = columns && {
         headSort: model.headings.name ?? null,
@@ -106,7 +111,7 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
         ...sortLinks,
         ...(all && arrangedParts(page, all.length)),
         arrangement: model,
-        counts: isCounted && all?.length ? countsModel(view, all) : null,
+        counts: isCounted && all?.length ? buildGroupCountsTable(view, all) : null,
       }
     },
   }

@@ -1,9 +1,15 @@
 // Applies a list page's sorting, counting and selection to its export.
 import {type Translate, translator} from '#core'
-import type {WrittenCell} from '#lib/sheets'
-import {type CountedGroup, countRows, type ListSource, readArrangedRows, summedColumns} from './arrange-rows.ts'
-import {readArrangement} from './arrangement.ts'
-import {type ListColumn, listGroupLabel} from './list-column.ts'
+import type {ExportCellValue} from '#lib/sheets'
+import {
+  type CountedGroup,
+  countRowsByGroup,
+  type ListSource,
+  listSummedColumns,
+  readSortedFilteredRows,
+} from './arrange-rows.ts'
+import {parseListArrangement} from './arrangement.ts'
+import {formatRowGroupLabel, type ListColumn} from './list-column.ts'
 import type {Sheet, SheetQuery} from './sheet.ts'
 
 /**
@@ -11,19 +17,19 @@ import type {Sheet, SheetQuery} from './sheet.ts'
  * the sorted rows; if passed null, it must load the rows itself. If the user asked for counts by group, the export
  * contains those counts instead of the rows, but keeps the file name and audit event from `build`.
  */
-export async function arrangeSheet<Row>(
+export async function buildSortedOrGroupedExport<Row>(
   source: ListSource<Row>,
   {query, lang}: SheetQuery,
   build: (rows: Row[] | null) => Sheet | Promise<Sheet>,
 ): Promise<Sheet> {
-  const arrangement = readArrangement(query, source.columns)
+  const arrangement = parseListArrangement(query, source.columns)
   const {countBy} = arrangement
-  const rows = await readArrangedRows(source, arrangement)
+  const rows = await readSortedFilteredRows(source, arrangement)
   if (rows === null) return build(null)
   if (countBy.length === 0) return {...(await build(rows)), count: rows.length}
   const t = translator(lang)
-  const summed = summedColumns(source)
-  const total = countRows(rows, countBy, summed)
+  const summed = listSummedColumns(source)
+  const total = countRowsByGroup(rows, countBy, summed)
   const totalLabels = countBy.map((_, index) => (index === 0 ? t('list.total') : null))
   const lines = [...countLines(total, countBy, summed, t), [...totalLabels, ...figureCells(total, summed)]]
   const {name, sheet, eventOf} = await build([])
@@ -57,9 +63,9 @@ function countLines<Row>(
   [column, ...further]: readonly ListColumn<Row>[],
   summed: readonly ListColumn<Row>[],
   t: Translate,
-): WrittenCell[][] {
+): ExportCellValue[][] {
   if (!column) return [figureCells(group, summed)]
   return group.groups.flatMap((each) =>
-    countLines(each, further, summed, t).map((cells) => [listGroupLabel(column, each.key, t), ...cells]),
+    countLines(each, further, summed, t).map((cells) => [formatRowGroupLabel(column, each.key, t), ...cells]),
   )
 }

@@ -1,23 +1,23 @@
 // View models for sorting and counting a list: the menus, heading links, chips and table of counts.
 import type {Translate} from '#core'
 import {formatWithCommas} from '#thai'
-import {type CountedGroup, countRows, type ListSource, summedColumns} from './arrange-rows.ts'
-import {type Arrangement, maxCountedColumns} from './arrangement.ts'
-import {formatSum, type ListColumn, listGroupLabel} from './list-column.ts'
+import {type CountedGroup, countRowsByGroup, type ListSource, listSummedColumns} from './arrange-rows.ts'
+import {type ListArrangement, maxGroupByColumns} from './arrangement.ts'
+import {formatRowGroupLabel, formatSum, type ListColumn} from './list-column.ts'
 
 /**
  * The context for rendering a sorted or counted list. `linkTo` returns the URL of the list's first page with part of
  * the arrangement changed.
  */
-export type ArrangedView<Row> = {
+export type SortAndGroupContext<Row> = {
   source: ListSource<Row>
-  arrangement: Arrangement<Row>
-  linkTo(change: Partial<Arrangement<Row>>): string
+  arrangement: ListArrangement<Row>
+  linkTo(change: Partial<ListArrangement<Row>>): string
   t: Translate
 }
 
 /** A link that sorts by a column. `direction` is the value of `aria-sort`, or null if the list is not sorted by it. */
-function sortLink<Row>({arrangement: {sort}, linkTo}: ArrangedView<Row>, column: ListColumn<Row>) {
+function sortLink<Row>({arrangement: {sort}, linkTo}: SortAndGroupContext<Row>, column: ListColumn<Row>) {
   const isSorted = sort?.column === column
   // Amounts start with the largest, and a second click reverses the order.
   const isDescending = isSorted ? !sort.isDescending : column.kind === 'money' || column.kind === 'number'
@@ -29,17 +29,17 @@ function sortLink<Row>({arrangement: {sort}, linkTo}: ArrangedView<Row>, column:
  * Builds the sort and count menus for `partials/list/arrange`. Each entry of `headings` is passed as `sort` to a
  * `{{#column}}` helper.
  */
-export function arrangementModel<Row>(view: ArrangedView<Row>) {
+export function buildSortAndGroupMenus<Row>(view: SortAndGroupContext<Row>) {
   const {source, arrangement, linkTo, t} = view
   const {countBy} = arrangement
   const isCounted = countBy.length > 0
   const sortLinks = source.columns.map((column) => [column.name, sortLink(view, column)] as const)
   // Rows can be grouped by at most two columns. Choosing another column then replaces the second one.
-  const keptColumns = countBy.slice(0, maxCountedColumns - 1)
+  const keptColumns = countBy.slice(0, maxGroupByColumns - 1)
   const countLinks = source.columns
     .filter((column) => !column.sortOnly && !countBy.includes(column))
     .map((column) => ({label: column.label, href: linkTo({countBy: [...keptColumns, column]})}))
-  const countLabel = summedColumns(source).length > 0 ? 'list.countAndSumBy' : 'list.countBy'
+  const countLabel = listSummedColumns(source).length > 0 ? 'list.countAndSumBy' : 'list.countBy'
   const menus = [
     {
       label: t('list.sortBy'),
@@ -55,10 +55,13 @@ export function arrangementModel<Row>(view: ArrangedView<Row>) {
 }
 
 /** The model of `partials/list/counts`. Every count links to the rows that it counts. */
-export function countsModel<Row>({source, arrangement, linkTo, t}: ArrangedView<Row>, rows: readonly Row[]) {
+export function buildGroupCountsTable<Row>(
+  {source, arrangement, linkTo, t}: SortAndGroupContext<Row>,
+  rows: readonly Row[],
+) {
   const {countBy} = arrangement
-  const summed = summedColumns(source)
-  const lineOf = ({count, sums}: CountedGroup, label: string, selections: Arrangement<Row>['selections']) => ({
+  const summed = listSummedColumns(source)
+  const lineOf = ({count, sums}: CountedGroup, label: string, selections: ListArrangement<Row>['selections']) => ({
     label,
     count,
     countText: formatWithCommas(count),
@@ -66,17 +69,17 @@ export function countsModel<Row>({source, arrangement, linkTo, t}: ArrangedView<
     href: linkTo({countBy: [], selections}),
   })
   type Line = ReturnType<typeof lineOf> & {level: string}
-  function linesOf(parent: CountedGroup, depth: number, selections: Arrangement<Row>['selections']): Line[] {
+  function linesOf(parent: CountedGroup, depth: number, selections: ListArrangement<Row>['selections']): Line[] {
     const column = countBy[depth]
     if (!column) return []
     const level = countBy.length === 1 ? 'single' : depth === 0 ? 'group' : 'subgroup'
     return parent.groups.flatMap((group) => {
       const narrowed = [...selections.filter((other) => other.column !== column), {column, key: group.key}]
-      const line = {...lineOf(group, listGroupLabel(column, group.key, t), narrowed), level}
+      const line = {...lineOf(group, formatRowGroupLabel(column, group.key, t), narrowed), level}
       return [line, ...linesOf(group, depth + 1, narrowed)]
     })
   }
-  const total = countRows(rows, countBy, summed)
+  const total = countRowsByGroup(rows, countBy, summed)
   return {
     heading: countBy.map(({label}) => label).join(' / '),
     sumHeadings: summed.map(({label}) => label),
@@ -89,11 +92,15 @@ export function countsModel<Row>({source, arrangement, linkTo, t}: ArrangedView<
  * Builds one removable filter chip for each active sort, grouping or group filter. Clicking a chip opens the list
  * without that setting.
  */
-export function arrangementChips<Row>({arrangement: {sort, countBy, selections}, linkTo, t}: ArrangedView<Row>) {
+export function buildSortAndGroupChips<Row>({
+  arrangement: {sort, countBy, selections},
+  linkTo,
+  t,
+}: SortAndGroupContext<Row>) {
   const sortLabel = sort && t(sort.isDescending ? 'list.sortedDown' : 'list.sortedUp', {column: sort.column.label})
   return [
     ...selections.map((selection) => ({
-      label: `${selection.column.label} · ${listGroupLabel(selection.column, selection.key, t)}`,
+      label: `${selection.column.label} · ${formatRowGroupLabel(selection.column, selection.key, t)}`,
       href: linkTo({selections: selections.filter((other) => other !== selection)}),
     })),
     ...countBy.map((column) => ({

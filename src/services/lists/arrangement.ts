@@ -5,7 +5,7 @@ import type {ListColumn} from './list-column.ts'
 
 export type ListQueryParameters = Readonly<Record<string, string>>
 
-export type Arrangement<Row> = {
+export type ListArrangement<Row> = {
   sort: {column: ListColumn<Row>; isDescending: boolean} | null
   countBy: ListColumn<Row>[]
   /** Filters of the form 'this column has this value'. A row is listed or counted only if it matches all of them. */
@@ -13,7 +13,7 @@ export type Arrangement<Row> = {
 }
 
 const selectionPrefix = 'is.'
-export const maxCountedColumns = 2
+export const maxGroupByColumns = 2
 
 export const isArrangementParameter = (name: string): boolean =>
   name === 'sort' || name === 'countBy' || name.startsWith(selectionPrefix)
@@ -21,10 +21,10 @@ export const isArrangementParameter = (name: string): boolean =>
 /**
  * Parses the sorting, counting and selection from a query string. Column names not available to the reader are ignored.
  */
-export function readArrangement<Row>(
+export function parseListArrangement<Row>(
   query: ListQueryParameters,
   columns: readonly ListColumn<Row>[],
-): Arrangement<Row> {
+): ListArrangement<Row> {
   const {sort = '', countBy = ''} = query
   const isDescending = sort.startsWith('-')
   const sorted = columns.find(({name}) => name === (isDescending ? sort.slice(1) : sort))
@@ -33,7 +33,7 @@ export function readArrangement<Row>(
     sort: sorted ? {column: sorted, isDescending} : null,
     countBy: [...new Set(countBy.split(','))]
       .flatMap((name) => countable.find((column) => column.name === name) ?? [])
-      .slice(0, maxCountedColumns),
+      .slice(0, maxGroupByColumns),
     selections: countable.flatMap((column) => {
       const key = query[selectionPrefix + column.name]
       return key ? {column, key} : []
@@ -42,7 +42,7 @@ export function readArrangement<Row>(
 }
 
 /** Converts an arrangement to query parameters. */
-export function arrangementParameters<Row>({sort, countBy, selections}: Arrangement<Row>): [string, string][] {
+export function toSortAndGroupParams<Row>({sort, countBy, selections}: ListArrangement<Row>): [string, string][] {
   const parameters = selections.map(({column, key}): [string, string] => [selectionPrefix + column.name, key])
   if (sort) parameters.push(['sort', `${sort.isDescending ? '-' : ''}${sort.column.name}`])
   if (countBy.length > 0) parameters.push(['countBy', countBy.map(({name}) => name).join(',')])
@@ -50,6 +50,6 @@ export function arrangementParameters<Row>({sort, countBy, selections}: Arrangem
 }
 
 /** Returns the columns whose values an arrangement needs. Without any, the list is shown in its usual order. */
-export const columnsInUse = <Row>({sort, countBy, selections}: Arrangement<Row>): ListColumn<Row>[] => [
+export const listSortAndGroupColumns = <Row>({sort, countBy, selections}: ListArrangement<Row>): ListColumn<Row>[] => [
   ...new Set([...(sort ? [sort.column] : []), ...countBy, ...selections.map(({column}) => column)]),
 ]

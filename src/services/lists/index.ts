@@ -1,7 +1,7 @@
 // Lists: the page, its filters, its paging, its sorting, its counts and its export, served from one declaration.
 export type {ListSource} from './arrange-rows.ts'
-export {arrangeList} from './arranged-list.ts'
-export {arrangeSheet, splitRowsIntoBatches} from './arranged-sheet.ts'
+export {applyListSortAndGrouping} from './arranged-list.ts'
+export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './arranged-sheet.ts'
 export {exportSheetFile, listRoutes, sendSheet} from './list.routes.ts'
 export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
 export {plainList} from './plain-list.ts'

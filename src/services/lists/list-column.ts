@@ -35,7 +35,7 @@ const unrecordedKey = '(none)'
 const hiddenKey = '(hidden)'
 
 /** Returns the key of the group in which a row is counted. The key also selects the group's rows in an address. */
-export function listGroupKey<Row>(column: ListColumn<Row>, row: Row): string {
+export function getRowGroupKey<Row>(column: ListColumn<Row>, row: Row): string {
   const value = column.value(row)
   if (value === hiddenValue) return hiddenKey
   if (value === null || value === '') return unrecordedKey
@@ -44,7 +44,7 @@ export function listGroupKey<Row>(column: ListColumn<Row>, row: Row): string {
 
 export const isKnownGroupKey = (key: string): boolean => key !== hiddenKey && key !== unrecordedKey
 
-export function listGroupLabel<Row>({kind, valueLabel}: ListColumn<Row>, key: string, t: Translate): string {
+export function formatRowGroupLabel<Row>({kind, valueLabel}: ListColumn<Row>, key: string, t: Translate): string {
   if (key === hiddenKey) return t('list.hiddenValue')
   if (key === unrecordedKey) return t('layout.none')
   if (kind === 'day') return t('list.ofYear', {year: key})

@@ -1,7 +1,7 @@
 // A list that needs no template of its own: page and workbook both follow from its columns.
 import type {Ability, Deps, Translate} from '#core'
 import {notFound} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {formatDay} from '#thai'
 import {
   buildPager,
@@ -19,8 +19,8 @@ import {
   withQuery,
 } from '#web'
 import type {ListSource} from './arrange-rows.ts'
-import {arrangeList} from './arranged-list.ts'
-import {arrangeSheet} from './arranged-sheet.ts'
+import {applyListSortAndGrouping} from './arranged-list.ts'
+import {buildSortedOrGroupedExport} from './arranged-sheet.ts'
 import type {ListDefinition} from './list.routes.ts'
 import type {ListColumn} from './list-column.ts'
 
@@ -77,7 +77,7 @@ const toPageColumn = <Item>({of, isDay, arranged, ...column}: PlainColumn<Item>,
   },
 })
 
-function toSheetCell<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageReader): WrittenCell {
+function toSheetCell<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageReader): ExportCellValue {
   const value = of(item, reader)
   if (typeof value !== 'string') return value?.label ?? null
   return isDay ? {date: value} : value
@@ -113,7 +113,10 @@ export function plainList<Item extends NamedListItem>(deps: Deps, list: PlainLis
     const reader = allowedReader(ctx)
     const {ability, t} = reader
     const offset = readPageOffset(ctx)
-    const arranged = await arrangeList(ctx, sourceFor(reader, ctx), {pageSize: perPage, pagingParameters: ['from']})
+    const arranged = await applyListSortAndGrouping(ctx, sourceFor(reader, ctx), {
+      pageSize: perPage,
+      pagingParameters: ['from'],
+    })
     const found =
       arranged.rows ?? (await list.items(reader, perPage ? {offset, limit: perPage + 1} : unlimitedRange, ctx))
     const items = found.slice(0, perPage)
@@ -136,17 +139,21 @@ export function plainList<Item extends NamedListItem>(deps: Deps, list: PlainLis
   async function sheet(ctx: Ctx, event: NonNullable<typeof exportEvent>) {
     const reader = allowedReader(ctx)
     const name = reader.t(titleKey)
-    return arrangeSheet(sourceFor(reader, ctx), {query: parseQueryParams(ctx), lang: reader.lang}, async (arranged) => {
-      const items = arranged ?? (await list.items(reader, unlimitedRange, ctx))
-      return {
-        name,
-        sheet: name,
-        headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
-        rows: items.map((item) => [item.name, ...columns.map((column) => toSheetCell(column, item, reader))]),
-        count: items.length,
-        eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
-      }
-    })
+    return buildSortedOrGroupedExport(
+      sourceFor(reader, ctx),
+      {query: parseQueryParams(ctx), lang: reader.lang},
+      async (arranged) => {
+        const items = arranged ?? (await list.items(reader, unlimitedRange, ctx))
+        return {
+          name,
+          sheet: name,
+          headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
+          rows: items.map((item) => [item.name, ...columns.map((column) => toSheetCell(column, item, reader))]),
+          count: items.length,
+          eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
+        }
+      },
+    )
   }
 
   return {path, page, ...(exportEvent && {sheet: (ctx: Ctx) => sheet(ctx, exportEvent)})}

@@ -1,7 +1,7 @@
 // A list for export: sent at once when it is short, written by a job when it is long.
 
 import type {Caller, Deps, Tx} from '#core'
-import {streamCsv, streamWorkbook, type WrittenCell} from '#lib/sheets'
+import {type ExportCellValue, streamCsv, streamWorkbook} from '#lib/sheets'
 import type {Lang} from '#thai'
 
 /** The maximum number of rows exported within a request. Longer lists are exported by a background job. */
@@ -17,7 +17,7 @@ export type Sheet = {
   headings: readonly string[]
   widths?: readonly (number | undefined)[]
   wrap?: boolean
-  rows: Iterable<readonly WrittenCell[]> | AsyncIterable<readonly WrittenCell[]>
+  rows: Iterable<readonly ExportCellValue[]> | AsyncIterable<readonly ExportCellValue[]>
   /** The number of rows, where it is known before they are read. */
   count: number | null
   /** The event recorded when somebody exports this many rows. */

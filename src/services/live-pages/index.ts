@@ -1,7 +1,7 @@
 // Live pages: a module's report on a year, built on each request, to serve as evidence or to be published.
 
 import type {Deps, Reader, Translate} from '#core'
-import {findUnrecordedPeriod, type RecordSource} from '#services/settings'
+import {findUnrecordedPeriod, type RecordKeepingStartSource} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 
 /**
@@ -36,20 +36,20 @@ export type LivePageRequest = {
  * secrets. The title is the message `live.<name>`.
  */
 export type LivePage = ((context: LivePageRequest) => Promise<LivePageBlock[] | null>) & {
-  counts?: RecordSource
+  counts?: RecordKeepingStartSource
   /**
    * The source of the records that part of the page reports on. Use this instead of `counts` if the page also has
    * content that does not depend on those records. The page must then add its own note about periods that have no
    * records in Mukda.
    */
-  alsoCounts?: RecordSource
+  alsoCounts?: RecordKeepingStartSource
 }
 
 /**
  * Wraps a report page whose figures are counted from records. For a year before the office began keeping those records
  * in Mukda, the page shows an explanatory note instead of figures.
  */
-export const withRecordCoverage = (counts: RecordSource, page: LivePage): LivePage =>
+export const withUnrecordedPeriodNote = (counts: RecordKeepingStartSource, page: LivePage): LivePage =>
   Object.assign(
     async (context: LivePageRequest) => {
       const blocks = await page(context)
@@ -64,7 +64,7 @@ export const withRecordCoverage = (counts: RecordSource, page: LivePage): LivePa
  */
 export async function addRecordCoverageNote(
   {db, fiscalYear, on, t}: Pick<LivePageRequest, 'db' | 'fiscalYear' | 'on' | 't'>,
-  counts: RecordSource,
+  counts: RecordKeepingStartSource,
   blocks: LivePageBlock[],
 ): Promise<LivePageBlock[]> {
   const year = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
@@ -78,7 +78,7 @@ export const collectLivePages = ({modules}: Pick<Deps, 'modules'>): Map<string, 
   new Map(modules.flatMap(({livePages: live = {}}) => Object.entries(live)))
 
 /** Converts blocks to the view model of the partial `paper/blocks`. */
-export const blocksModel = (blocks: readonly LivePageBlock[]) =>
+export const buildReportBlocksModel = (blocks: readonly LivePageBlock[]) =>
   blocks.map(({heading = null, text = null, table = null}) => ({heading, text, table}))
 
 declare module '#core' {

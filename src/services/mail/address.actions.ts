@@ -13,7 +13,7 @@ import {
   saveMailAddress,
 } from './address.store.ts'
 import {deleteMailForRecords, queueMail} from './mail.store.ts'
-import {mailLink} from './mail.ts'
+import {buildAbsoluteMailUrl} from './mail.ts'
 import {retryUnsentMail} from './undelivered.store.ts'
 
 const linksPerDay = 5
@@ -79,7 +79,9 @@ export async function requestAddressChange(tx: Tx, deps: Deps, address: string):
   await cancelAddressChange(tx, id)
   await insertAddressRequest(tx.db, {accountId: id, address, tokenHash: hashToken(token), askedAt: tx.now})
   // The mail names nobody, because the address may be mistyped.
-  const labels = buildMailText(t, 'confirm', {link: mailLink(deps, `${mailConfirmationPath}?token=${token}`)})
+  const labels = buildMailText(t, 'confirm', {
+    link: buildAbsoluteMailUrl(deps, `${mailConfirmationPath}?token=${token}`),
+  })
   await queueMail(tx, deps, {
     to: {accountId: id, address},
     about: confirmationMailTopic(id),
@@ -111,7 +113,11 @@ async function applyAddressChange(
   const type = `identity.account.mail-${address ? 'confirmed' : 'removed'}`
   tx.record({type, subject: 'Account', subjectId: id, before: {email: old}, after: {email: address}})
   if (!old) return
-  const values = {at: tx.now, address: maskMailAddress(address ?? old), link: mailLink(deps, '/account/mail')}
+  const values = {
+    at: tx.now,
+    address: maskMailAddress(address ?? old),
+    link: buildAbsoluteMailUrl(deps, '/account/mail'),
+  }
   // The notice is queued for the old address, not for the account, so that closing the account does not stop it.
   await queueMail(tx, deps, {to: {address: old}, ...buildMailText(t, address ? 'changed' : 'removed', values)})
 }

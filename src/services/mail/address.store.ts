@@ -23,7 +23,7 @@ export async function loadMailAddresses(db: Reader, accountIds?: readonly string
 }
 
 /** The id of the open account that has confirmed this address; null when none has, or several share it. */
-export async function accountOfConfirmedAddress(db: Reader, address: string): Promise<string | null> {
+export async function findAccountIdByEmail(db: Reader, address: string): Promise<string | null> {
   // Lower-case ASCII letters only. `toLowerCase` turns the Unicode Kelvin sign into 'k', so a look-alike address could
   // match another user's address.
   const folded = address.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase())

@@ -5,7 +5,7 @@ import {notFound, orNotFound} from '#lib'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {requireMailAccountId} from './address.routes.ts'
 import {decryptMailAddress, listMailSentToAccount, loadMailContent} from './mail.store.ts'
-import {type MailContent, mailLink} from './mail.ts'
+import {buildAbsoluteMailUrl, type MailContent} from './mail.ts'
 
 const path = '/account/mail/inbox'
 
@@ -27,7 +27,7 @@ const listAttachments = ({attachments = [], calendar}: MailContent) => [
 export function demoInboxRoutes(router: Routes, deps: Deps): void {
   router.get(path, async (ctx) => {
     const t = translatorFor(ctx)
-    const site = mailLink(deps, '/')
+    const site = buildAbsoluteMailUrl(deps, '/')
     const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})
     const mails = (await ownMail(ctx, deps)).map((mail) => ({
       subject: mail.subject,

@@ -10,14 +10,14 @@ import {startMailSender} from './send-loop.ts'
 
 export {mailAddressField} from './address.fields.ts'
 export {
-  accountOfConfirmedAddress,
+  findAccountIdByEmail,
   listAccountsWithoutEmail,
   loadMailAddresses,
   saveMailAddress,
 } from './address.store.ts'
 export {checkMailDelivery} from './check.ts'
 export {cancelQueuedMail, deleteMailForRecords, listMailForRecord, queueMail} from './mail.store.ts'
-export {dropRestoredUnsentMail, isMailEnabled, type Mail, mailLink, maxMailBytes} from './mail.ts'
+export {buildAbsoluteMailUrl, dropRestoredUnsentMail, isMailEnabled, type Mail, maxMailBytes} from './mail.ts'
 export {sendDueMail} from './send.ts'
 
 const mailTasks: ReadTasks = async (deps, {actor: {accountId}, ability}) => {

@@ -50,7 +50,7 @@ export const isMailServerFailure = (why: MailFailureReason | null): boolean =>
 export const isMailEnabled = ({config}: {config: Config}): boolean => config.mail !== null || config.demo
 
 /** The absolute URL of a page, for a mail. */
-export const mailLink = ({config}: {config: Config}, path: string): string =>
+export const buildAbsoluteMailUrl = ({config}: {config: Config}, path: string): string =>
   (config.mail?.site ?? config.publicUrl ?? `http://127.0.0.1:${config.port}`) + path
 
 /** The limit for all attachments of one mail together; few servers accept more. */

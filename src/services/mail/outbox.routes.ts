@@ -20,7 +20,7 @@ import {requireMailAccountId} from './address.routes.ts'
 import {listAccountsWithoutEmail, loadMailAddresses} from './address.store.ts'
 import {checkMailDelivery} from './check.ts'
 import {decryptMailAddress, deleteMailForRecords, listMailForRecord, queueMail} from './mail.store.ts'
-import {mailLink} from './mail.ts'
+import {buildAbsoluteMailUrl} from './mail.ts'
 import {listUnreachedRecipients, retryUnsentMail} from './undelivered.store.ts'
 
 const path = '/health/mail'
@@ -61,7 +61,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
         secret: true,
         until: addMs(tx.now, 10 * minuteMs),
         subject: t('mail.letter.test.subject'),
-        text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
+        text: t('mail.letter.test.text', {link: buildAbsoluteMailUrl(deps, '/')}),
       })
       tx.record({type: 'identity.account.mail-tested', subject: 'Account', subjectId: accountId, after: {email}})
     },

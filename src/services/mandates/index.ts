@@ -2,15 +2,21 @@
 // a position), and orders that assign roles.
 
 import {canSome, hasRole, type Module} from '#core'
-import {signerOfficeRoles} from '#services/accounts'
-import {anyAudience, countTask, defineTaskSource, type ReadTasks, whoCan} from '#services/tasks'
+import {rolesNotifiedOfGrantByOrder} from '#services/accounts'
+import {
+  audienceWithPermission,
+  buildSummaryTask,
+  combineTaskAudiences,
+  defineTaskSource,
+  type ReadTasks,
+} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
 import {roleOrderTasks} from './role-order.tasks.ts'
-import {roleOrderActName} from './role-order.ts'
+import {roleOrderOnPaperKey} from './role-order.ts'
 
-export {confirmMandate, loadUnitsUnderOffice, recordMandate} from './mandate.actions.ts'
+export {confirmMandate, loadUnitAndSubordinateIds, recordMandate} from './mandate.actions.ts'
 export {listMandates, type MandateRow} from './mandate.store.ts'
 export {type MandateState, mandateEndDate, mandatePath, mandateState} from './mandate.ts'
 export {
@@ -18,7 +24,7 @@ export {
   endMandatesByOrder,
   endMandatesOfOfficials,
   endOrderMandatesForOfficials,
-  mandatesBetween,
+  listMandatesInPeriod,
   restoreMandate,
   updateMandateCitations,
 } from './mandate-by-order.ts'
@@ -32,7 +38,7 @@ const mandateTasks: ReadTasks = async ({db, clock}, {ability}) => {
       about: {key: 'mandate.tileAbout', values: {name: accountOwner, number: orderNumber}},
       form: mandatePath(id),
     }))
-  return countTask('mandate.tile', items.length, mandatesPath, {items})
+  return buildSummaryTask('mandate.tile', items.length, mandatesPath, {items})
 }
 
 export const mandates: Module = {
@@ -51,14 +57,16 @@ export const mandates: Module = {
   abilities,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   tasks: [
-    {concerns: whoCan('confirm', 'Mandate'), read: mandateTasks},
+    {concerns: audienceWithPermission('confirm', 'Mandate'), read: mandateTasks},
     defineTaskSource(
-      anyAudience(whoCan('record', 'RoleGrant'), ({actor}) => hasRole(actor, ...signerOfficeRoles)),
+      combineTaskAudiences(audienceWithPermission('record', 'RoleGrant'), ({actor}) =>
+        hasRole(actor, ...rolesNotifiedOfGrantByOrder),
+      ),
       roleOrderTasks,
     ),
   ],
   paperActs: {
-    [roleOrderActName]: async () => (await import('./role-order.act.ts')).roleOrderPaperAct,
+    [roleOrderOnPaperKey]: async () => (await import('./role-order.act.ts')).roleOrderOnPaperHandler,
   },
   nav: [
     {

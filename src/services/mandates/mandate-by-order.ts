@@ -3,15 +3,15 @@
 import {cachedQuery, hasChangedFields, loadRecordEvents, type Reader, readInBatches, type Tx, type Writer} from '#core'
 import {
   buildAccountAlert,
-  type EndedDuty,
   invalidateAbility,
   type MandateTable,
+  type OfficialPostEnding,
   secureAccountBeforeRestore,
 } from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates} from './mandate.store.ts'
 
-export type OrderedMandate = Pick<
+export type MandateFromOrderInput = Pick<
   MandateTable,
   | 'id'
   | 'kind'
@@ -32,7 +32,7 @@ export type OrderedMandate = Pick<
 /**
  * Creates the mandate that an order grants. `awaitsSecond` is set if only one person has confirmed the order so far.
  */
-export async function createMandateByOrder(tx: Tx, input: OrderedMandate): Promise<void> {
+export async function createMandateByOrder(tx: Tx, input: MandateFromOrderInput): Promise<void> {
   await mandates.add(tx, null, {...input, recordedBy: tx.actor.accountId}, 'recorded')
   await invalidateAbility(tx.db, input.accountId)
 }
@@ -46,7 +46,7 @@ export async function buildMandateEndAlert(tx: Tx, {office, accountId, orderNumb
   return buildAccountAlert(tx, accountId, 'mandate.alert.ended', {office: {key: `role.${office}`}, order})
 }
 
-async function end(tx: Tx, row: MandateTable, on: Day, lost?: EndedDuty): Promise<void> {
+async function end(tx: Tx, row: MandateTable, on: Day, lost?: OfficialPostEnding): Promise<void> {
   const alert = await buildMandateEndAlert(tx, row)
   await mandates.change(tx, row, {endedOn: on}, 'ended', {
     alert: alert && lost ? {...alert, concerns: await lost.enteredBy()} : alert,
@@ -88,7 +88,7 @@ export async function endMandatesOfOfficials(
   tx: Tx,
   officialIds: readonly string[],
   on: Day,
-  lost?: EndedDuty,
+  lost?: OfficialPostEnding,
 ): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, on))
     if (!lost?.stays(row.fromDay, row.recordedAt)) await end(tx, row, on, lost)
@@ -152,5 +152,9 @@ const queryMandatesInPeriod = cachedQuery(
  * Lists the mandates to act for an office holder of the given units that are in force on at least one day of the
  * period.
  */
-export const mandatesBetween = (db: Reader, unitIds: readonly string[], from: Day, to: Day): Promise<MandateTable[]> =>
-  queryMandatesInPeriod(db, {unitIds, from, to})
+export const listMandatesInPeriod = (
+  db: Reader,
+  unitIds: readonly string[],
+  from: Day,
+  to: Day,
+): Promise<MandateTable[]> => queryMandatesInPeriod(db, {unitIds, from, to})

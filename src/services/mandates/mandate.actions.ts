@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {accountById, invalidateAbility, listOpenUnitNames, type MandateTable} from '#services/accounts'
-import {orderRegister, validateTypedNumber} from '#services/registers'
+import {orderRegisterCode, validateTypedNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {NewMandate} from './mandate.fields.ts'
 import {mandates} from './mandate.store.ts'
@@ -36,14 +36,14 @@ async function assertValidMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: Ne
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   if (!units.has(input.unitId)) wrong('unitId', 'form.choiceUnknown')
   if (account?.closedAt !== null) wrong('accountId', 'form.choiceUnknown')
-  const reached = await loadUnitsUnderOffice(tx, deps, input.unitId)
+  const reached = await loadUnitAndSubordinateIds(tx, deps, input.unitId)
   if (input.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
   if (input.accountId === tx.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
   // Only the governor's orders are checked against the register, because a lower office may have its own number
   // register.
   if (input.office === 'governor') {
     const typed = {text: input.orderNumber, on: input.orderedOn, cited: true} as const
-    const message = await validateTypedNumber(tx.db, {provinceId: input.unitId, code: orderRegister}, typed)
+    const message = await validateTypedNumber(tx.db, {provinceId: input.unitId, code: orderRegisterCode}, typed)
     if (message) problems.push({field: 'orderNumber', message})
   }
   if (problems.length > 0) throw invalid(problems)
@@ -53,7 +53,7 @@ async function assertValidMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: Ne
  * Returns the ids of a unit and of all units that report to it. These are the units whose approval requests go to this
  * unit's office holders.
  */
-export async function loadUnitsUnderOffice(
+export async function loadUnitAndSubordinateIds(
   {db, today}: Tx,
   {modules}: Pick<Deps, 'modules'>,
   unitId: string,

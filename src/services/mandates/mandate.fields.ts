@@ -4,7 +4,7 @@ import {approverOffices, mandateKinds} from '#core'
 import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
-import {choices, optionalTickedValues, problemAt} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, optionalTickedValues} from '#web/fields'
 
 export const mandateScanKinds = ['pdf', 'png', 'jpg'] as const
 
@@ -32,7 +32,7 @@ export const mandateFields = (matters: readonly string[]) => ({
   orderedOn: field.actDay({label: 'mandate.orderedOn'}),
   fromDay: field.date(texts('fromDay')),
   toDay: field.date({...texts('toDay'), optional: true}),
-  matters: field.custom({kind: 'checkboxes', ...texts('matters'), optional: true}, choices(matters)),
+  matters: field.custom({kind: 'checkboxes', ...texts('matters'), optional: true}, multipleChoiceSchema(matters)),
   limit: field.money({}, {...texts('limit'), optional: true}),
   agencies: field.custom({kind: 'checkboxes', ...texts('agencies'), optional: true}, optionalTickedValues()),
 })
@@ -46,6 +46,6 @@ export const mandateScanField = field.file({
 })
 
 export const validateMandateDates = ({fromDay, toDay, orderedOn}: Partial<NewMandate>): Problem[] => [
-  ...(fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'mandate.problem.endsBeforeItBegins')] : []),
-  ...(fromDay && orderedOn && fromDay < orderedOn ? [problemAt('fromDay', 'mandate.problem.beforeOrder')] : []),
+  ...(fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'mandate.problem.endsBeforeItBegins')] : []),
+  ...(fromDay && orderedOn && fromDay < orderedOn ? [buildFieldError('fromDay', 'mandate.problem.beforeOrder')] : []),
 ]

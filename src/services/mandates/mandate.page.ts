@@ -1,7 +1,7 @@
 import {type Action, type Caller, can, canSome, type Translate} from '#core'
-import {parseMandateAgencies, parseMandateMatters} from '#services/accounts'
-import {type ApprovalKind, type OfficeNames, signatureLines} from '#services/approvals'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {parseMandateAgencies, parseMandateDocumentTypes} from '#services/accounts'
+import {type ApprovalKind, buildSignatureBlockLines, type OfficeNames} from '#services/approvals'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, pageHead} from '#web'
 import type {MandateRow} from './mandate.store.ts'
@@ -59,7 +59,7 @@ type MandatePageData = {
 export function mandatePage({row, names, files, history, orderHref}: MandatePageData, context: MandatePageContext) {
   const {caller, lang, units, kinds, t} = context
   const path = mandatePath(row.id)
-  const matters = parseMandateMatters(row)
+  const matters = parseMandateDocumentTypes(row)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const may = (action: Action<'Mandate'>) => row.endedOn === null && can(caller.ability, action, 'Mandate', row)
   return {
@@ -70,7 +70,7 @@ export function mandatePage({row, names, files, history, orderHref}: MandatePage
     ],
     badge: buildStatusBadge(row, context),
     waits: mandateState(row, context.today) === 'waiting' ? waitingLabels(may('confirm'), t) : null,
-    signature: signatureLines(row.accountOwner, row.office, row, names),
+    signature: buildSignatureBlockLines(row.accountOwner, row.office, row, names),
     facts: [
       fact(t('mandate.office'), t(`decision.office.${row.office}`)),
       fact(t('mandate.unit'), units.get(row.unitId) ?? null),
@@ -101,7 +101,7 @@ export function mandatePage({row, names, files, history, orderHref}: MandatePage
     confirm: may('confirm') ? button(`${path}/confirmation`, 'confirm', row, t) : null,
     end: row.orderId === null && may('end') ? button(`${path}/end`, 'end', row, t) : null,
     files,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 

@@ -5,17 +5,17 @@ import {loadApprovalKinds, loadOfficeNames} from '#services/approvals'
 import {listFileViews, storeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {orderRegister, typedNumberQuestions} from '#services/registers'
+import {buildEnteredNumberWarnings, orderRegisterCode} from '#services/registers'
 import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor, wantsJson} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {canRecordMandate, confirmMandate, endMandate, recordMandate} from './mandate.actions.ts'
 import {mandateFields, mandateScanField, mandateScanKinds, validateMandateDates} from './mandate.fields.ts'
 import {type MandatePageContext, mandatePage, mandatesPage} from './mandate.page.ts'
 import {
   findAccountByText,
-  likelySigners,
+  listLikelySigners,
+  listMandateUnitOptions,
   type MandateRow,
-  officeUnits,
   selectOpenAccountNames,
   visibleMandate,
   visibleMandates,
@@ -36,7 +36,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     postTo: mandatesPath,
     async load({state: {caller}}) {
       if (!canSome(caller.ability, 'record', 'Mandate')) throw forbidden()
-      const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) =>
+      const units = (await listMandateUnitOptions(deps.db, deps.clock.today())).filter(({id}) =>
         canRecordMandate(caller.ability, id),
       )
       return {units, kinds: await loadApprovalKinds(deps.modules)}
@@ -46,7 +46,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     async widgets({units, kinds}, t, ctx) {
       const options = units.map(({id, label}) => ({value: id, label}))
       const isOther = ({id}: {id: string}) => id !== ctx.state.caller.actor.accountId
-      const accounts = (await likelySigners(deps.db)).filter(isOther)
+      const accounts = (await listLikelySigners(deps.db)).filter(isOther)
       // Only API clients get the full list of account ids. In the browser, the user enters a name.
       const all = wantsJson(ctx) ? (await selectOpenAccountNames(deps.db).execute()).filter(isOther) : []
       return {
@@ -64,7 +64,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     check: async (input) => [...(await validateMandateAccount(deps, input.accountId)), ...validateMandateDates(input)],
     questions: (_, {office, unitId, orderNumber: text, orderedOn: on}) =>
       office === 'governor'
-        ? typedNumberQuestions(deps.db, {provinceId: unitId, code: orderRegister}, {text, on, cited: true})
+        ? buildEnteredNumberWarnings(deps.db, {provinceId: unitId, code: orderRegisterCode}, {text, on, cited: true})
         : [],
     async run(tx, _, {scan, ...input}) {
       const {meant} = await findAccountByText(tx.db, input.accountId)
@@ -107,15 +107,15 @@ async function validateMandateAccount({db}: Deps, name: string | undefined) {
   if (!name) return []
   const {meant, found} = await findAccountByText(db, name)
   if (meant) return []
-  if (found.length === 0) return [problemAt('accountId', 'mandate.problem.noAccount', {name})]
-  return [problemAt('accountId', 'mandate.problem.whichAccount', {names: found.map(withAccountName).join(', ')})]
+  if (found.length === 0) return [buildFieldError('accountId', 'mandate.problem.noAccount', {name})]
+  return [buildFieldError('accountId', 'mandate.problem.whichAccount', {names: found.map(withAccountName).join(', ')})]
 }
 
 async function loadPageContext(ctx: Ctx, deps: Deps): Promise<MandatePageContext> {
   const {caller, lang} = ctx.state
   const today = deps.clock.today()
   // Passing the earliest possible date also returns units that have since closed. An older order may still name them.
-  const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
+  const units = new Map((await listMandateUnitOptions(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
   return {caller, lang, today, units, kinds: await loadApprovalKinds(deps.modules), t: translatorFor(ctx)}
 }
 

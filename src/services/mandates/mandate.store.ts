@@ -9,7 +9,7 @@ import {
   visible,
 } from '#core'
 import type {MandateTable} from '#services/accounts'
-import {inThaiOrder, isSameName, nameWithoutTitle} from '#thai'
+import {compareThaiText, isSameName, nameWithoutTitle} from '#thai'
 import {mandatePath} from './mandate.ts'
 
 export const mandates = entity('mandate', {
@@ -59,13 +59,13 @@ export const visibleMandate = (db: Reader, ability: Ability, id: string): Promis
     .where(visible(ability, 'read', 'Mandate', 'mandate'))
     .executeTakeFirst()
 
-export type OfficeUnit = {id: string; label: string; province: boolean}
+export type MandateUnitOption = {id: string; label: string; province: boolean}
 
 /**
  * Lists the units that are not closed on the given date: the province first, then agencies, then subunits. A subunit's
  * label includes its agency's name.
  */
-export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]> {
+export async function listMandateUnitOptions(db: Reader, day: string): Promise<MandateUnitOption[]> {
   const rows = await db
     .selectFrom('unit')
     .leftJoin('unit as above', 'above.id', 'unit.parentId')
@@ -74,7 +74,7 @@ export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]
     .execute()
   const depth = (row: (typeof rows)[number]) => (row.aboveId === null ? 0 : row.aboveId === row.provinceId ? 1 : 2)
   return rows
-    .sort((a, b) => depth(a) - depth(b) || inThaiOrder(a.name, b.name))
+    .sort((a, b) => depth(a) - depth(b) || compareThaiText(a.name, b.name))
     .map((row) => ({
       id: row.id,
       label: depth(row) === 2 ? `${row.name} ${row.aboveName}` : row.name,
@@ -86,7 +86,7 @@ export const selectOpenAccountNames = (db: Reader) =>
   db.selectFrom('account').select(['id', 'name', 'accountName']).where('closedAt', 'is', null).orderBy('accountName')
 
 /** Lists the accounts likely to sign on another's behalf: post holders, and anyone who has had a mandate. */
-export function likelySigners(db: Reader) {
+export function listLikelySigners(db: Reader) {
   const holders = db
     .selectFrom('roleGrant')
     .select('accountId')

@@ -1,9 +1,9 @@
 import {canSome} from '#core'
-import {buildOfficeAuthority} from '#services/approvals'
-import type {PaperAct} from '#services/from-paper'
-import {roleOrderActName} from './role-order.ts'
+import {buildSigningPolicyForOffices} from '#services/approvals'
+import type {OnPaperHandler} from '#services/from-paper'
+import {roleOrderOnPaperKey} from './role-order.ts'
 
-export const roleOrderPaperAct: PaperAct = {
+export const roleOrderOnPaperHandler: OnPaperHandler = {
   label: 'identity.order.act',
   subject: 'RoleGrant',
   mayKeep: async (_, ability) => canSome(ability, 'record', 'RoleGrant'),
@@ -16,10 +16,10 @@ export const roleOrderPaperAct: PaperAct = {
       .execute()
     const over = unitId ?? typing.actor.grants.find(({scopeKind}) => scopeKind === 'unit')?.scopeId ?? null
     return {
-      ...buildOfficeAuthority(typing, {
+      ...buildSigningPolicyForOffices(typing, {
         offices: ['governor', 'deputy-governor'],
         unitId: over,
-        matter: roleOrderActName,
+        matter: roleOrderOnPaperKey,
       }),
       concerned,
     }

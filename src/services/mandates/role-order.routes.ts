@@ -4,15 +4,15 @@ import {forbidden, invalidField} from '#lib'
 import {
   buildGrantRows,
   confirmGrant,
-  grantsToConfirm,
   listDuplicateHolderWarnings,
+  listRoleGrantsToConfirm,
   selectGrantsConfirmedByOrder,
 } from '#services/accounts'
-import {markFromPaper, offerSigners, paperFields, requiredScansField} from '#services/from-paper'
+import {createSignerSuggestions, markFromPaper, paperFields, requiredScansField} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
-import {optionalTickedValues, problemAt} from '#web/fields'
-import {roleOrderActName, roleOrdersPath} from './role-order.ts'
+import {buildFieldError, optionalTickedValues} from '#web/fields'
+import {roleOrderOnPaperKey, roleOrdersPath} from './role-order.ts'
 
 const fields = {
   grants: field.custom({kind: 'checkboxes'}, optionalTickedValues()),
@@ -30,7 +30,7 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
     path: `${roleOrdersPath}/new`,
     async load({state: {caller, lang}}) {
       if (!canSome(caller.ability, 'record', 'RoleGrant')) throw forbidden()
-      const grants = await grantsToConfirm(db, caller.ability, clock.today(), 'record')
+      const grants = await listRoleGrantsToConfirm(db, caller.ability, clock.today(), 'record')
       const rows = await buildGrantRows(deps, caller.ability, grants, lang)
       return Array.fromAsync(rows, async (row, at) => ({
         ...row,
@@ -41,7 +41,7 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       waiting.length > 0 ? null : {location: roleOrdersPath, flash: {key: 'identity.order.noneWaits'}},
     fields,
     widgets: async (waiting, t, ctx) => ({
-      ...(await offerSigners(deps, roleOrderActName)({unitId: null}, t, ctx)),
+      ...(await createSignerSuggestions(deps, roleOrderOnPaperKey)({unitId: null}, t, ctx)),
       grants: {
         options: waiting.map(({id, role, account, where, warnings}) => ({
           value: id,
@@ -50,14 +50,14 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
         })),
       },
     }),
-    check: ({grants = []}) => (grants.length === 0 ? [problemAt('grants', 'identity.order.chooseOne')] : []),
+    check: ({grants = []}) => (grants.length === 0 ? [buildFieldError('grants', 'identity.order.chooseOne')] : []),
     async run(tx, _, input) {
-      const waiting = await grantsToConfirm(tx.db, tx.ability, tx.today, 'record')
+      const waiting = await listRoleGrantsToConfirm(tx.db, tx.ability, tx.today, 'record')
       const ticked = waiting.filter(({id}) => input.grants.includes(id))
       if (ticked.length < new Set(input.grants).size) throw invalidField('grants', 'identity.grant.notWaiting')
       for (const grant of ticked) await confirmGrant(tx, grant.id, grant, 'record')
       const grants = ticked.map(({id, scopeId}) => ({subjectId: id, unitId: scopeId}))
-      await markFromPaper(tx, deps, roleOrderActName, grants, input)
+      await markFromPaper(tx, deps, roleOrderOnPaperKey, grants, input)
     },
   })
   const list = plainList(deps, {

@@ -1,10 +1,10 @@
 import {type Caller, canSome, type Deps, hasRole} from '#core'
 import {
   confirmingRoles,
-  grantsToConfirm,
   hasOtherRoleHolder,
+  listRoleGrantsToConfirm,
+  rolesNotifiedOfGrantByOrder,
   selectGrantsConfirmedByOrder,
-  signerOfficeRoles,
 } from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
@@ -22,12 +22,14 @@ export async function roleOrderTasks(
 ): Promise<Task[]> {
   const today = clock.today()
   const tasks: Task[] = []
-  const waiting = canSome(ability, 'record', 'RoleGrant') ? await grantsToConfirm(db, ability, today, 'record') : []
+  const waiting = canSome(ability, 'record', 'RoleGrant')
+    ? await listRoleGrantsToConfirm(db, ability, today, 'record')
+    : []
   if (waiting.length > 0) {
     const tone = (await hasOtherRoleHolder(db, confirmingRoles, [], today, {used: true})) ? 'info' : 'due'
     tasks.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${roleOrdersPath}/new`, tone})
   }
-  if (!hasRole(actor, ...signerOfficeRoles)) return tasks
+  if (!hasRole(actor, ...rolesNotifiedOfGrantByOrder)) return tasks
   const recent = await selectGrantsConfirmedByOrder(db, ability)
     .where('recordedOn', '>=', addDays(today, -shownDays))
     .execute()

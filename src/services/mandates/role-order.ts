@@ -1,2 +1,2 @@
-export const roleOrderActName = 'role-ordered'
+export const roleOrderOnPaperKey = 'role-ordered'
 export const roleOrdersPath = '/role-orders'

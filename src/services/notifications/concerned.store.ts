@@ -2,7 +2,7 @@
 // checked with its own permissions: extra accounts only cost time, and anyone missed is notified in the morning.
 
 import {
-  anyTable,
+  asUntypedDatabase,
   columnsOfTable,
   type Deps,
   inBatches,
@@ -16,7 +16,7 @@ import {allGrantsInForce} from '#services/accounts'
 
 type Change = {id: string; subject: string; subjectId: string}
 
-export const listPendingNoticeChanges = (db: Reader): Promise<Change[]> =>
+export const listChangesAwaitingNotification = (db: Reader): Promise<Change[]> =>
   db.selectFrom('noticeChange').selectAll().execute()
 
 export const deleteNoticeChanges = (db: Deps['db'], changes: readonly Change[]) =>
@@ -82,7 +82,7 @@ export async function findAffectedAccounts(deps: Deps, changes: readonly Change[
 async function loadReferencedIds(deps: Deps, {subject, subjectId}: Change): Promise<string[]> {
   const table = recordKinds(deps).get(subject)?.table ?? subject.replace(/(?<=.)[A-Z]/g, '_$&').toLowerCase()
   const columns = columnsOfTable(table) ?? []
-  const own = anyTable(deps.db)
+  const own = asUntypedDatabase(deps.db)
     .selectFrom(table as 'any')
     .select(columns.filter((name) => /(^id|_id|_by)$/.test(name)))
   const row = columns.includes('id') ? await own.where('id', '=', subjectId).execute() : []

@@ -3,10 +3,10 @@ import {type Deps, inBatches, runReadOnlyRequest, transact} from '#core'
 import {readJson} from '#lib'
 import {buildAccountActor} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
-import {isMailEnabled, mailLink, queueMail} from '#services/mail'
+import {buildAbsoluteMailUrl, isMailEnabled, queueMail} from '#services/mail'
 import {addDays, type Day, weekdayOf} from '#thai'
 import {createIdleWaiter} from '#web'
-import {deleteNoticeChanges, findAffectedAccounts, listPendingNoticeChanges} from './concerned.store.ts'
+import {deleteNoticeChanges, findAffectedAccounts, listChangesAwaitingNotification} from './concerned.store.ts'
 import {
   listAccountsAwaitingDigest,
   loadNoticePreferences,
@@ -30,7 +30,7 @@ import {buildNoticeMail} from './text.ts'
 const batchSize = 10
 
 export const notifyOfChanges: JobRunner = async (deps, run) => {
-  const changes = await listPendingNoticeChanges(deps.db)
+  const changes = await listChangesAwaitingNotification(deps.db)
   const ids = isMailEnabled(deps) && changes.length > 0 ? await findAffectedAccounts(deps, changes) : []
   await inBatches(
     ids,
@@ -97,7 +97,7 @@ async function notify(
       if (known !== was || morning)
         await saveNotificationState(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
       if (!notice || notice.news.length === 0) continue
-      const letter = buildNoticeMail(notice, lang, (path) => mailLink(deps, path))
+      const letter = buildNoticeMail(notice, lang, (path) => buildAbsoluteMailUrl(deps, path))
       await queueMail(tx, deps, {to: {accountId: id}, ...letter, secret: notice.secret})
     }
   })

@@ -39,7 +39,7 @@ function createThrottledQueue() {
   }
 }
 
-export function createSubmissionGate({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
+export function createSubmissionRateLimiter({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
   const patient = createTwoLevelLimiter({most: 10, seconds: 300}, {most: 200, seconds: 10})
   const hasty = createTwoLevelLimiter({most: 5, seconds: 600}, {most: 20, seconds: 180})
   const inTurn = createThrottledQueue()

@@ -6,9 +6,9 @@ export {
   asPortalSender,
   buildPortalFollowUpForm,
   type PortalSender,
-  type PortalTracking,
   portalFileFields,
   prepareSecretSenderFiles,
+  type SubmissionTrackingContext,
   type SubmittedPortalForm,
 } from './portal.ts'
-export {isReceiptCode, newReceiptCode, randomCode, receiptHash} from './receipt-code.ts'
+export {hashReceiptCode, isReceiptCode, newReceiptCode, randomCode} from './receipt-code.ts'

@@ -24,18 +24,18 @@ import {
   translatorFor,
   wantsJson,
 } from '#web'
-import {assertNotRateLimited, createSubmissionGate} from './gate.ts'
+import {assertNotRateLimited, createSubmissionRateLimiter} from './gate.ts'
 import {
   asPortalSender,
   type PortalSender,
-  type PortalTracking,
   receiptCodeFields,
   receiptCodePage,
+  type SubmissionTrackingContext,
   type SubmittedPortalForm,
 } from './portal.ts'
 import {createPublicUploadReceiver} from './public-uploads.ts'
 import {createRateLimiter, createTwoLevelLimiter} from './rate-limiter.ts'
-import {receiptHash} from './receipt-code.ts'
+import {hashReceiptCode} from './receipt-code.ts'
 import {createVisitCookie, type PortalVisit} from './visit.ts'
 
 /**
@@ -51,7 +51,7 @@ export type PortalHandlers<S extends PortalSender> = {
    */
   area: string
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
-  showProgress(ctx: Ctx, following: PortalTracking<S>, sent: SubmittedPortalForm): Promise<void>
+  showProgress(ctx: Ctx, following: SubmissionTrackingContext<S>, sent: SubmittedPortalForm): Promise<void>
   /** The forms on the progress page, by the last segment of their paths. */
   forms: Record<string, (ctx: Ctx, sender: S) => Addition>
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
@@ -75,7 +75,7 @@ export function portalRoutes<S extends PortalSender, F extends Fields>(
   {letter, ...handlers}: PortalHandlers<S> & {letter: SubmissionForm<F>},
 ): void {
   const path = `/${handlers.portal.under}`
-  const gate = createSubmissionGate(deps)
+  const gate = createSubmissionRateLimiter(deps)
   const visiting = createVisitHandlers(deps, handlers)
   router.use(async (ctx, next) => {
     const wait = ctx.method === 'POST' && ctx.path === path ? gate.turnsAway(ctx) : 0
@@ -124,8 +124,8 @@ function createVisitHandlers<S extends PortalSender>(deps: Deps, handlers: Porta
   const visits = createVisitCookie(deps, path)
   const pagePath = `${path}/follow`
 
-  async function following(visit: PortalVisit | null): Promise<PortalTracking<S> | null> {
-    const sender = visit && (await handlers.senderOf(db, receiptHash(keys, visit.code)))
+  async function following(visit: PortalVisit | null): Promise<SubmissionTrackingContext<S> | null> {
+    const sender = visit && (await handlers.senderOf(db, hashReceiptCode(keys, visit.code)))
     return sender ? {sender, visit, megabytes: await readSetting(db, 'files.megabytes', clock.today())} : null
   }
 
@@ -185,7 +185,7 @@ function codeRoutes<S extends PortalSender>(router: Routes, deps: Deps, visiting
  */
 async function redirectToIssuingPortal(ctx: Ctx, deps: Deps, visit: PortalVisit): Promise<void> {
   for (const {under, senderOf, isOpen} of listPortals(deps)) {
-    if (!(await isOpen(deps)) || !(await senderOf?.(deps.db, receiptHash(deps.keys, visit.code)))) continue
+    if (!(await isOpen(deps)) || !(await senderOf?.(deps.db, hashReceiptCode(deps.keys, visit.code)))) continue
     createVisitCookie(deps, `/${under}`).keep(ctx, visit)
     return redirectAfterChange(ctx, `/${under}/follow`)
   }
@@ -206,7 +206,7 @@ function followUpRoutes<S extends PortalSender>(
    * Registers a form for a sender who has entered a receipt code. It does not use `formGroup`, because the request is
    * rate-limited before its body is read.
    */
-  const route = (form: string, submit: (ctx: Ctx, found: PortalTracking<S>) => Promise<void>) =>
+  const route = (form: string, submit: (ctx: Ctx, found: SubmissionTrackingContext<S>) => Promise<void>) =>
     formRoute(router, {
       path: `${path}/${form}`,
       show: (ctx, formState) => showVisit(ctx, visits.of(ctx), {form, formState}),
@@ -221,7 +221,7 @@ function followUpRoutes<S extends PortalSender>(
       },
     })
 
-  async function add(ctx: Ctx, {sender, visit}: PortalTracking<S>, {keep, flash}: Addition) {
+  async function add(ctx: Ctx, {sender, visit}: SubmissionTrackingContext<S>, {keep, flash}: Addition) {
     // The sender may have entered a different receipt code in another tab since this page was shown.
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
     await transact(deps, asPortalSender(callerWithSubmission(ctx)), async (tx) => {

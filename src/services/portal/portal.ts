@@ -6,14 +6,14 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {buildRefusalNotice} from '#services/accounts'
 import type {CleanedUpload} from '#services/files'
 import {buildFormWidgets, type Fields, type FormState, field, formModel, parseFields, type RequestState} from '#web'
-import {maxPortalUploadMegabytes} from './public-uploads.ts'
+import {calculateTotalUploadLimitMb} from './public-uploads.ts'
 import {fromThaiKeyboard} from './receipt-code.ts'
 import type {PortalVisit} from './visit.ts'
 
 /** The sender of a portal submission. `reference` is the submission's number as shown to the sender. */
 export type PortalSender = {id: string; reference: string}
 
-export type PortalTracking<S extends PortalSender> = {sender: S; visit: PortalVisit; megabytes: number}
+export type SubmissionTrackingContext<S extends PortalSender> = {sender: S; visit: PortalVisit; megabytes: number}
 
 /** Which of the forms on the progress page was submitted. */
 export type SubmittedPortalForm = {form: string | null; formState: FormState}
@@ -44,7 +44,7 @@ export const portalFileFields = (megabytes: number, isSecret: boolean): Fields =
   files: field.files({
     label: 'door.files',
     help: 'door.filesHelp',
-    values: {together: maxPortalUploadMegabytes(megabytes)},
+    values: {together: calculateTotalUploadLimitMb(megabytes)},
     accept: buildAcceptAttribute(),
     optional: false,
   }),
@@ -74,7 +74,7 @@ const typedCode = z.preprocess(
   codeText.schema,
 )
 
-export const receiptCodeFields = {code: field.parsedBy(codeText, typedCode)}
+export const receiptCodeFields = {code: field.withSchema(codeText, typedCode)}
 
 export const receiptCodePage = (area: string, path: string, formState: FormState, t: Translate) => ({
   title: t(`${area}.follow`),

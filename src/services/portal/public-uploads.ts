@@ -11,7 +11,7 @@ const capacityMegabytes = 128
 const idleTimeoutMs = 60_000
 
 /** Returns the total size limit of one upload in megabytes, given the limit per file. */
-export const maxPortalUploadMegabytes = (megabytes: number): number => Math.max(megabytes, 40)
+export const calculateTotalUploadLimitMb = (megabytes: number): number => Math.max(megabytes, 40)
 
 export function createPublicUploadReceiver({clock}: Pick<Deps, 'clock'>) {
   // The quota is in megabytes: about 300 a day per network, and 2,000 a day in total.
@@ -37,8 +37,8 @@ export function createPublicUploadReceiver({clock}: Pick<Deps, 'clock'>) {
   return async function take<T>(ctx: Ctx, sender: string, megabytes: number, save: () => Promise<T>): Promise<T> {
     const size = ctx.request.length / megabyte
     if (!(size > 0) || !ctx.is('multipart')) throw new Refusal('bad-request', {key: 'refusal.bodyMultipart'})
-    if (size > maxPortalUploadMegabytes(megabytes) + 1)
-      throw invalidField('files', 'door.tooMuch', {megabytes, together: maxPortalUploadMegabytes(megabytes)})
+    if (size > calculateTotalUploadLimitMb(megabytes) + 1)
+      throw invalidField('files', 'door.tooMuch', {megabytes, together: calculateTotalUploadLimitMb(megabytes)})
     cutEarlier(sender)
     assertNotRateLimited(ctx, quota.wait(ctx.state.address, Date.parse(clock.now()), size))
     const taken = [...activeUploads.values()].reduce((sum, each) => sum + each.size, 0)

@@ -35,7 +35,7 @@ export function fromThaiKeyboard(typed: string): string {
 }
 
 /** Returns the keyed hash of a receipt code, ignoring case and dashes and accepting Thai digits. */
-export const receiptHash = (keys: Pick<Keys, 'index'>, typed: string): string =>
+export const hashReceiptCode = (keys: Pick<Keys, 'index'>, typed: string): string =>
   blindIndex(
     keys,
     'receipt code',

@@ -2,30 +2,35 @@
 // offices.
 import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
-import {registerNames, visibleRegisterIds} from './register.store.ts'
+import {listRegistersByIds, visibleRegisterIds} from './register.store.ts'
 import {registerPath} from './register.ts'
 
 export {
-  freeOutsideNumber,
   issueRegisterNumber,
   type NumberedDocument,
   type RegisterNumberRequest,
-  recordOutsideNumber,
+  recordExternalDocumentNumber,
+  releaseExternalDocumentNumber,
 } from './number.actions.ts'
-export {openRegister, unusedRegisters} from './opening.actions.ts'
+export {listUnusedRegisters, setInitialRegisterNumber} from './opening.actions.ts'
 export {nextOrderNumber, provinceName} from './register.store.ts'
 export {
-  announcementRegister,
-  certificateRegister,
+  announcementRegisterCode,
+  certificateRegisterCode,
   documentYearRange,
   formatDocumentNumber,
-  letterRegister,
-  orderRegister,
+  letterRegisterCode,
+  orderRegisterCode,
   parseDocumentNumber,
   registersPath,
   registerYear,
 } from './register.ts'
-export {numberGapQuestions, recordTypedOrderNumber, typedNumberQuestions, validateTypedNumber} from './typed-number.ts'
+export {
+  buildEnteredNumberWarnings,
+  buildNumberGapWarnings,
+  recordTypedOrderNumber,
+  validateTypedNumber,
+} from './typed-number.ts'
 
 export const registers: Module = {
   name: 'registers',
@@ -39,7 +44,7 @@ export const registers: Module = {
       href: registerPath,
       names: async (db, ids, lang) =>
         new Map(
-          (await registerNames(db, ids)).map(({id, nameTh, nameEn, year}) => [
+          (await listRegistersByIds(db, ids)).map(({id, nameTh, nameEn, year}) => [
             id,
             `${lang === 'th' ? nameTh : nameEn} ${year}`,
           ]),

@@ -5,9 +5,9 @@ import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
 import {loadNumberedDocumentPaths} from './holders.ts'
 import {
-  deleteOutsideNumber,
-  findOutsideNumber,
-  insertOutsideNumber,
+  deleteExternalDocumentNumber,
+  findExternalDocumentNumber,
+  insertExternalDocumentNumber,
   loadProvinceOutsideDocuments,
   loadRegisterOutsideDocuments,
 } from './outside.store.ts'
@@ -19,13 +19,13 @@ import {
   updateRegister,
   updateRegisterNumber,
 } from './register.store.ts'
-import {defaultRegisterKinds, formatDocumentNumber, orderRegister, registerYear} from './register.ts'
+import {defaultRegisterKinds, formatDocumentNumber, orderRegisterCode, registerYear} from './register.ts'
 import type {NumberIssueMethod, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
 /** The document that receives a number: a record in Mukda, or an outside document (`subject` is null). */
 export type NumberedDocument = {subject: string | null; subjectId: string | null; label: string; on: Day}
 
-export type NumberInput = {number: number; year: number}
+export type DocumentNumberAndYear = {number: number; year: number}
 
 /**
  * The number to issue: the next number, a reserved number, a skipped number, or a number from e-saraban (the
@@ -56,7 +56,7 @@ export async function issueRegisterNumber(
   registerKey: RegisterKey,
   wanted: RegisterNumberRequest,
   holder: NumberedDocument,
-): Promise<NumberInput> {
+): Promise<DocumentNumberAndYear> {
   const kind = await ensureRegisterKind(tx, registerKey)
   const register = await lockRegister(tx.db, kind, registerYear(holder.on))
   return issueFromLockedRegister(tx, deps, register, wanted, holder)
@@ -76,7 +76,7 @@ export async function issueFromLockedRegister(
   register: RegisterTable,
   wanted: RegisterNumberRequest,
   holder: NumberedDocument,
-): Promise<NumberInput> {
+): Promise<DocumentNumberAndYear> {
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
   const known = wanted.manner === 'next' ? undefined : await findRegisterNumber(tx.db, register.id, number)
   if (known?.state === 'taken') throw await buildNumberInUseRefusal(tx, deps, known, register.year)
@@ -168,18 +168,18 @@ async function buildNumberInUseRefusal(
  * Stores the number of a document that was issued outside Mukda, as copied from the document.
  * @throws Refusal invalid at `number` if a document with that number is already recorded
  */
-export async function recordOutsideNumber(
+export async function recordExternalDocumentNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   from: {provinceId: string; issuer: string; year: number; number: string},
   {on, ...holder}: NumberedDocument,
 ): Promise<void> {
   const {provinceId: unitId, ...place} = from
-  const known = await findOutsideNumber(tx.db, {unitId, ...place})
+  const known = await findExternalDocumentNumber(tx.db, {unitId, ...place})
   if (known) throw await buildNumberInUseRefusal(tx, deps, known, place.year)
   const recorded = {takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
   try {
-    await insertOutsideNumber(tx.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
+    await insertExternalDocumentNumber(tx.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
   } catch (error) {
     if (!isDuplicateKeyError(error)) throw error
     throw invalidField('number', 'register.problem.used', {number: formatDocumentNumber(place)})
@@ -190,7 +190,7 @@ export async function recordOutsideNumber(
   // The province's own document cannot have a number that its register gave to another record.
   const register = await lockRegister(
     tx.db,
-    await ensureRegisterKind(tx, {provinceId: unitId, code: orderRegister}),
+    await ensureRegisterKind(tx, {provinceId: unitId, code: orderRegisterCode}),
     place.year,
   )
   const input = await findRegisterNumber(tx.db, register.id, running)
@@ -198,6 +198,6 @@ export async function recordOutsideNumber(
 }
 
 /** Releases the outside number recorded for a document that never took effect or that now has a different number. */
-export async function freeOutsideNumber(tx: Tx, subject: string, subjectId: string): Promise<void> {
-  await deleteOutsideNumber(tx.db, subject, subjectId)
+export async function releaseExternalDocumentNumber(tx: Tx, subject: string, subjectId: string): Promise<void> {
+  await deleteExternalDocumentNumber(tx.db, subject, subjectId)
 }

@@ -8,7 +8,7 @@ import {findRegisterForYear, hasRegisterEntries, lockRegister} from './register.
 import {defaultRegisterKinds, registerYear} from './register.ts'
 
 /** Lists this year's default registers that have not issued a number yet. */
-export async function unusedRegisters(db: Reader, provinceId: string | null, today: Day) {
+export async function listUnusedRegisters(db: Reader, provinceId: string | null, today: Day) {
   const unused = []
   for (const kind of defaultRegisterKinds) {
     const register = provinceId
@@ -24,7 +24,7 @@ export async function unusedRegisters(db: Reader, provinceId: string | null, tod
  * Sets the last number issued on paper for one of this year's registers.
  * @throws Refusal invalid at `field` if the register has already issued numbers, or a higher number is recorded
  */
-export async function openRegister(
+export async function setInitialRegisterNumber(
   tx: Tx,
   provinceId: string,
   {code, lastNumber, field}: {code: string; lastNumber: number; field: string},

@@ -2,31 +2,33 @@
 // number must be treated as used in the province's order register. The number is not copied into the register but
 // looked up on each read, so correcting a mistyped number frees it at once.
 import type {Reader, Writer} from '#core'
-import {numberKey} from '#thai'
-import {formatDocumentNumber, isSameIssuer, orderRegister} from './register.ts'
-import type {RegisterOutsideTable, RegisterTable} from './tables.ts'
+import {toIdentifierComparisonKey} from '#thai'
+import {formatDocumentNumber, isSameIssuer, orderRegisterCode} from './register.ts'
+import type {ExternalDocumentNumberTable, RegisterTable} from './tables.ts'
 
-type OutsideNumberKey = Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>
+type OutsideNumberKey = Pick<ExternalDocumentNumberTable, 'unitId' | 'issuer' | 'year' | 'number'>
 
 /** Finds the outside document with this issuer and number, ignoring differences in how they are written. */
-export async function findOutsideNumber(
+export async function findExternalDocumentNumber(
   db: Reader,
   place: OutsideNumberKey,
-): Promise<RegisterOutsideTable | undefined> {
+): Promise<ExternalDocumentNumberTable | undefined> {
   const rows = await db
     .selectFrom('registerOutside')
     .selectAll()
     .where('unitId', '=', place.unitId)
     .where('year', '=', place.year)
     .execute()
-  const key = numberKey(formatDocumentNumber(place))
-  return rows.find((row) => numberKey(formatDocumentNumber(row)) === key && isSameIssuer(row.issuer, place.issuer))
+  const key = toIdentifierComparisonKey(formatDocumentNumber(place))
+  return rows.find(
+    (row) => toIdentifierComparisonKey(formatDocumentNumber(row)) === key && isSameIssuer(row.issuer, place.issuer),
+  )
 }
 
-export const insertOutsideNumber = (db: Writer, row: RegisterOutsideTable) =>
+export const insertExternalDocumentNumber = (db: Writer, row: ExternalDocumentNumberTable) =>
   db.insertInto('registerOutside').values(row)
 
-export const deleteOutsideNumber = (db: Writer, subject: string, subjectId: string) =>
+export const deleteExternalDocumentNumber = (db: Writer, subject: string, subjectId: string) =>
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
 
 /** Loads the documents that the province itself issued outside Mukda in a year, by running number. */
@@ -34,7 +36,7 @@ export async function loadProvinceOutsideDocuments(
   db: Reader,
   unitId: string,
   year: number,
-): Promise<Map<number, RegisterOutsideTable>> {
+): Promise<Map<number, ExternalDocumentNumberTable>> {
   const rows = await db
     .selectFrom('registerOutside')
     .innerJoin('unit', 'unit.id', 'registerOutside.unitId')
@@ -60,14 +62,14 @@ export async function loadRegisterOutsideDocuments(
 ): ReturnType<typeof loadProvinceOutsideDocuments> {
   const kind =
     code ?? (await db.selectFrom('registerKind').select('code').where('id', '=', kindId).executeTakeFirst())?.code
-  return kind === orderRegister ? loadProvinceOutsideDocuments(db, unitId, year) : new Map()
+  return kind === orderRegisterCode ? loadProvinceOutsideDocuments(db, unitId, year) : new Map()
 }
 
 /**
  * Returns the register with `lastNumber` raised to the highest outside document number. A register that has issued no
  * number yet starts after that number.
  */
-export async function withOutsideDocuments<R extends Register>(db: Reader, register: R): Promise<R> {
+export async function advancePastExternalNumbers<R extends Register>(db: Reader, register: R): Promise<R> {
   const lastNumber = Math.max(register.lastNumber, ...(await loadRegisterOutsideDocuments(db, register)).keys())
   return {...register, lastNumber, ...(register.lastNumber === register.begunAfter && {begunAfter: lastNumber})}
 }

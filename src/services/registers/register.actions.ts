@@ -4,9 +4,9 @@ import type {Day} from '#thai'
 import {
   buildRegisterEvent,
   buildRegisterNumberRow,
+  type DocumentNumberAndYear,
   ensureRegisterKind,
   issueFromLockedRegister,
-  type NumberInput,
   type RegisterNumberRequest,
 } from './number.actions.ts'
 import {loadRegisterOutsideDocuments} from './outside.store.ts'
@@ -80,13 +80,13 @@ export async function releaseNumber(tx: Tx, registerId: string, number: number):
 }
 
 /** Gives a number to a document that exists only outside this program. */
-export async function enterOutsideDocument(
+export async function issueNumberForExternalDocument(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   registerId: string,
   wanted: RegisterNumberRequest,
   {label, takenOn}: {label: string; takenOn: Day},
-): Promise<NumberInput> {
+): Promise<DocumentNumberAndYear> {
   const register = await lockEditableRegister(tx, registerId)
   assertRegisterEntryDate(tx, register, takenOn)
   return issueFromLockedRegister(tx, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})

@@ -1,5 +1,5 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatNumber, type Lang} from '#thai'
 import {buildPager, type Column, confirmButton, listPage, pageHead, withQuery} from '#web'
 import {canEditRegister} from './register.actions.ts'
@@ -122,6 +122,6 @@ export function registerPage(shown: RegisterPageData, ability: Ability, lang: La
     total: null,
     pager: buildPager(below === null ? null : withQuery(path, {state}), next),
     empty: {why: t('register.noNumbers'), todo: null, action: null},
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }

@@ -9,7 +9,7 @@ import {
   addRegisterKind,
   canEditRegister,
   createYearRegisters,
-  enterOutsideDocument,
+  issueNumberForExternalDocument,
   releaseNumber,
   reserveNumbers,
   setRegisterStart,
@@ -91,7 +91,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
   form('enter', {
     ...adding('entries'),
     fields: entry,
-    run: (tx, {id}, input) => enterOutsideDocument(tx, deps, id, {manner: 'next'}, input),
+    run: (tx, {id}, input) => issueNumberForExternalDocument(tx, deps, id, {manner: 'next'}, input),
     flash: 'register.said.given',
   })
   form('reserve', {
@@ -112,7 +112,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
       reason: field.textarea(1000, {label: 'register.late.reason'}),
     },
     run: (tx, {id}, {number, reason, ...input}) =>
-      enterOutsideDocument(tx, deps, id, {manner: 'back-filled', number, reason}, input),
+      issueNumberForExternalDocument(tx, deps, id, {manner: 'back-filled', number, reason}, input),
     flash: 'register.said.given',
   })
   form('settle', {

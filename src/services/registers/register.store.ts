@@ -1,7 +1,7 @@
 import {type Ability, lockRow, type Reader, updateRow, upsert, visible, type Writer} from '#core'
 import {newId} from '#lib'
-import {loadProvinceOutsideDocuments, withOutsideDocuments} from './outside.store.ts'
-import {orderRegister} from './register.ts'
+import {advancePastExternalNumbers, loadProvinceOutsideDocuments} from './outside.store.ts'
+import {orderRegisterCode} from './register.ts'
 import type {NumberState, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
 export type RegisterRow = RegisterTable & Pick<RegisterKindTable, 'code' | 'nameTh' | 'nameEn'>
@@ -36,7 +36,7 @@ export async function findNextFreeNumbers(
 
 /** Returns the register with `lastNumber` raised until the next number is unused. */
 async function withEffectiveLastNumber<R extends RegisterTable>(db: Reader, row: R): Promise<R> {
-  const register = await withOutsideDocuments(db, row)
+  const register = await advancePastExternalNumbers(db, row)
   const [next = 1] = await findNextFreeNumbers(db, register, 1)
   return {...register, lastNumber: next - 1}
 }
@@ -171,7 +171,7 @@ export const provinceName = async (db: Reader, id: string): Promise<string> =>
 
 /** The number that the province's next order of a year would get. */
 export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
-  const register = await findRegisterForYear(db, {provinceId: unitId, code: orderRegister}, year)
+  const register = await findRegisterForYear(db, {provinceId: unitId, code: orderRegisterCode}, year)
   return Math.max(register?.lastNumber ?? 0, ...(await loadProvinceOutsideDocuments(db, unitId, year)).keys()) + 1
 }
 
@@ -192,5 +192,5 @@ export async function findEditableRegisterProvince(db: Reader, ability: Ability)
   return found?.unitId ?? null
 }
 
-export const registerNames = async (db: Reader, ids: string[]): Promise<RegisterRow[]> =>
+export const listRegistersByIds = async (db: Reader, ids: string[]): Promise<RegisterRow[]> =>
   ids.length === 0 ? [] : withKind(db).where('register.id', 'in', ids).execute()

@@ -1,5 +1,5 @@
 // Registers of numbers (ทะเบียน): one for each kind of document and calendar year, starting at 1 in January.
-import {buddhistOffset, type Day, plainNumber, searchText, yearOf} from '#thai'
+import {buddhistOffset, buildNormalisedSearchText, type Day, normaliseIdentifierNumber, yearOf} from '#thai'
 
 export const registersPath = '/registers'
 export const registerPath = (id: string): string => `${registersPath}/${id}`
@@ -13,15 +13,15 @@ export const defaultRegisterKinds = [
 ] as const
 
 /** The register of orders of the province. */
-export const orderRegister = 'order'
+export const orderRegisterCode = 'order'
 
-export const announcementRegister = 'announcement'
+export const announcementRegisterCode = 'announcement'
 
 /** The register of certificates (หนังสือรับรอง), which have numbers of their own. */
-export const certificateRegister = 'certificate'
+export const certificateRegisterCode = 'certificate'
 
 /** The register of outgoing letters (หนังสือส่งออก). */
-export const letterRegister = 'letter'
+export const letterRegisterCode = 'letter'
 
 /** The year whose register a day belongs to: the calendar year, in the Buddhist Era. */
 export const registerYear = (day: Day): number => yearOf(day) + buddhistOffset
@@ -38,7 +38,7 @@ export const documentYearRange = {from: 2480, to: 2700}
  * can be a year, as in `มท 0208/145`.
  */
 export function parseDocumentNumber(text: string): {number: string; year: number | null} {
-  const typed = plainNumber(text)
+  const typed = normaliseIdentifierNumber(text)
     .replace(/^(?:เลข)?ที่ ?(?=.)/, '')
     .replace(/ ?\/ ?/g, '/')
   const [, number = '', end = ''] = /^(.+)\/(?:พ\.ศ\. ?)?(\d{4}|\d{2})$/.exec(typed) ?? []
@@ -50,7 +50,8 @@ export function parseDocumentNumber(text: string): {number: string; year: number
   return year === undefined ? {number: typed, year: null} : {number, year}
 }
 
-const bareIssuer = (name: string): string => searchText(name).replace(/^(คำสั่ง)?(ผู้ว่าราชการ)?(จังหวัด|จ\.)?/, '')
+const bareIssuer = (name: string): string =>
+  buildNormalisedSearchText(name).replace(/^(คำสั่ง)?(ผู้ว่าราชการ)?(จังหวัด|จ\.)?/, '')
 
 /** Returns whether two issuer names mean the same office. A governor and their province count as the same issuer. */
 export const isSameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)

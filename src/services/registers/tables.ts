@@ -5,7 +5,7 @@ declare module '#core' {
     registerKind: RegisterKindTable
     register: RegisterTable
     registerNumber: RegisterNumberTable
-    registerOutside: RegisterOutsideTable
+    registerOutside: ExternalDocumentNumberTable
   }
 }
 
@@ -70,7 +70,7 @@ export type RegisterNumberTable = NumberAssignment & {
 }
 
 /** A number of another office's register, as written on its document. */
-export type RegisterOutsideTable = NumberAssignment & {
+export type ExternalDocumentNumberTable = NumberAssignment & {
   id: string
   unitId: string
   issuer: string

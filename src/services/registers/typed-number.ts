@@ -3,7 +3,7 @@
 import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {type NumberedDocument, type RegisterKey, recordOutsideNumber} from './number.actions.ts'
+import {type NumberedDocument, type RegisterKey, recordExternalDocumentNumber} from './number.actions.ts'
 import {loadRegisterOutsideDocuments} from './outside.store.ts'
 import {findRegisterForYear, findRegisterNumber, hasRegisterEntries, provinceName} from './register.store.ts'
 import {formatDocumentNumber, parseDocumentNumber, registerYear} from './register.ts'
@@ -29,7 +29,7 @@ const maxUsualGap = 500
  * Returns a confirmation question if a number is far above the register's last number, because numbering would continue
  * from there.
  */
-export async function numberGapQuestions(
+export async function buildNumberGapWarnings(
   db: Reader,
   registerKey: RegisterKey,
   number: number,
@@ -59,7 +59,7 @@ export async function validateTypedNumber(
 }
 
 /** Returns a confirmation question if an entered number is far above the last number of a register that is in use. */
-export async function typedNumberQuestions(
+export async function buildEnteredNumberWarnings(
   db: Reader,
   registerKey: RegisterKey,
   typed: TypedNumber,
@@ -87,5 +87,10 @@ export async function recordTypedOrderNumber(
   const running = runningNumber({text, on: holder.on})
   if (!running) return
   const issuer = await provinceName(tx.db, provinceId)
-  await recordOutsideNumber(tx, deps, {provinceId, issuer, year: running.year, number: String(running.number)}, holder)
+  await recordExternalDocumentNumber(
+    tx,
+    deps,
+    {provinceId, issuer, year: running.year, number: String(running.number)},
+    holder,
+  )
 }

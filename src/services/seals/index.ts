@@ -2,7 +2,7 @@
 import type {Deps, Module} from '#core'
 import {startPeriodicSealing} from './seal.actions.ts'
 import {runTrailVerification, verifyAndMailSeal} from './seal.jobs.ts'
-import {readableSealSubjectIds, sealRecipients, sealsPath, verifyTrailJob} from './seal.store.ts'
+import {createSealHistoryAccessQuery, sealRecipients, sealsPath, verifyTrailJob} from './seal.store.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -12,9 +12,9 @@ declare module '#core' {
   }
 }
 
-export {leafText} from './leaves.ts'
-export {getCoveringSealLine, retireSigningKeys, sealTrail} from './seal.actions.ts'
-export {maxSealTextLength, parseSealReference, sealText} from './seal.ts'
+export {serialiseMerkleLeaf} from './leaves.ts'
+export {getPrintableTrailSeal, retireSigningKeys, sealTrail} from './seal.actions.ts'
+export {maxSealTextLength, parseSealReference, serialiseTrailSeal} from './seal.ts'
 export {isKnownSeal, type TrailVerification, verifyTrail} from './verify.ts'
 
 const stops = new WeakMap<Deps, () => Promise<void>>()
@@ -31,7 +31,12 @@ export const seals: Module = {
   },
   records: {
     ...sealRecipients.record,
-    Seal: {label: 'seal.title', messages: 'seal', href: () => sealsPath, readable: readableSealSubjectIds('Seal')},
+    Seal: {
+      label: 'seal.title',
+      messages: 'seal',
+      href: () => sealsPath,
+      readable: createSealHistoryAccessQuery('Seal'),
+    },
   },
   jobs: {
     [verifyTrailJob]: runTrailVerification,

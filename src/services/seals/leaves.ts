@@ -6,13 +6,13 @@ import {merkleRoot} from './merkle.ts'
 
 export type StoredEvent = Database['event']
 
-export type SealLeaf = {id: string; digest: string}
+export type AuditEventMerkleLeaf = {id: string; digest: string}
 
 /**
  * Builds an event's leaf. The event's MAC salts the digest, so that an outsider cannot confirm a guess about the
  * content.
  */
-export const buildSealLeaf = (event: StoredEvent): SealLeaf => ({
+export const buildSealLeaf = (event: StoredEvent): AuditEventMerkleLeaf => ({
   id: event.id,
   digest: hash('sha256', `${serialiseEvent(event)}\0${event.mac ?? '\x01'}`),
 })
@@ -20,9 +20,10 @@ export const buildSealLeaf = (event: StoredEvent): SealLeaf => ({
 export const hasValidEventMac = (keys: Keys, event: StoredEvent): boolean =>
   event.mac !== null && event.mac === eventMac(keys, event.id, serialiseEvent(event))
 
-export const leafText = ({id, digest}: SealLeaf): string => `${id} ${digest}`
+export const serialiseMerkleLeaf = ({id, digest}: AuditEventMerkleLeaf): string => `${id} ${digest}`
 
-export const calculateLeavesRoot = (leaves: readonly SealLeaf[]): string => merkleRoot(leaves.map(leafText))
+export const calculateLeavesRoot = (leaves: readonly AuditEventMerkleLeaf[]): string =>
+  merkleRoot(leaves.map(serialiseMerkleLeaf))
 
 /**
  * Truncates a digest for storage. The Merkle root proves that the trail changed; the short digest only has to locate
@@ -30,7 +31,7 @@ export const calculateLeavesRoot = (leaves: readonly SealLeaf[]): string => merk
  */
 const truncateDigest = (digest: string) => digest.slice(0, 16)
 
-export const encryptLeaves = (keys: Keys, number: number, leaves: readonly SealLeaf[]): Buffer =>
+export const encryptLeaves = (keys: Keys, number: number, leaves: readonly AuditEventMerkleLeaf[]): Buffer =>
   sealBytes(
     keys.field,
     `trail seal ${number}`,
@@ -57,7 +58,7 @@ export type SealedEventDifference = {event: string; problem: 'altered' | 'remove
  */
 export function compareSealedLeaves(
   sealed: ReadonlyMap<string, string>,
-  leaves: readonly SealLeaf[],
+  leaves: readonly AuditEventMerkleLeaf[],
 ): SealedEventDifference[] {
   const present = new Map(leaves.map(({id, digest}) => [id, truncateDigest(digest)]))
   const displaced = new Set([...sealed].flatMap(([id, digest]) => (present.get(id) === digest ? [] : digest)))

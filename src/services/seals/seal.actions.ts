@@ -7,16 +7,24 @@ import {buildSealLeaf, calculateLeavesRoot, encryptLeaves, hasValidEventMac, typ
 import {
   eventsBetween,
   eventsWithIds,
-  firstSealAfter,
+  findNewestTrailSeal,
+  findSealCoveringEvent,
   insertSeal,
   keyRetiredEventType,
   loadLateSealedIds,
-  newestSeal,
   sealBatchSize,
   sealByNumber,
-  signingKeys,
+  selectSealPublicKeys,
 } from './seal.store.ts'
-import {deriveSealPublicKey, noPreviousSealHash, type Seal, sealHash, sealLine, sealMac, signSeal} from './seal.ts'
+import {
+  calculateTrailSealMac,
+  deriveSealPublicKey,
+  formatShortTrailSeal,
+  noPreviousSealHash,
+  type Seal,
+  sealHash,
+  signSeal,
+} from './seal.ts'
 import type {SealRow} from './tables.ts'
 
 type SealDeps = Pick<Deps, 'db' | 'keys'>
@@ -43,7 +51,7 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
     lastEventId: (isLate ? last?.lastEventId : events.at(-1)?.id) ?? '',
     lateIds: isLate ? JSON.stringify(pluckIds(events)) : null,
     leaves: encryptLeaves(keys, seal.number, leaves),
-    mac: events.every((event) => hasValidEventMac(keys, event)) ? sealMac(keys, seal) : null,
+    mac: events.every((event) => hasValidEventMac(keys, event)) ? calculateTrailSealMac(keys, seal) : null,
   }
   try {
     await retryOnLockConflict(() => insertSeal(db, row))
@@ -58,7 +66,7 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
 export async function sealEventsUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
   // Do not seal during a restore, which inserts the backup's own seals after its events.
   while (!signal?.aborted && !hasClockLeapt() && !(await isRestoring(deps.db))) {
-    const last = await newestSeal(deps.db)
+    const last = await findNewestTrailSeal(deps.db)
     const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), sealBatchSize)
     if (events.length === 0) return
     await appendSeal(deps, last, events)
@@ -73,7 +81,7 @@ export async function sealEventsUntil(deps: SealDeps, time: number, signal?: Abo
 export async function sealTrail(deps: SealDeps): Promise<Seal> {
   requireTrustedClock()
   await sealEventsUntil(deps, Date.now())
-  const seal = await newestSeal(deps.db)
+  const seal = await findNewestTrailSeal(deps.db)
   if (seal) return seal
   await appendSeal(deps, undefined, [])
   return sealTrail(deps)
@@ -83,9 +91,9 @@ export async function sealTrail(deps: SealDeps): Promise<Seal> {
  * Creates seals (signed checkpoints) for audit events that were committed only after their id range had been sealed.
  * Pass only events that trail verification has found to be genuine.
  */
-export async function sealLateEvents(deps: SealDeps, ids: readonly string[]): Promise<void> {
+export async function sealLateCommittedEvents(deps: SealDeps, ids: readonly string[]): Promise<void> {
   for (let at = 0; at < ids.length; ) {
-    const last = await newestSeal(deps.db)
+    const last = await findNewestTrailSeal(deps.db)
     const sealed = await loadLateSealedIds(deps.db, last?.number ?? 0)
     const events = await eventsWithIds(
       deps.db,
@@ -100,12 +108,12 @@ export async function sealLateEvents(deps: SealDeps, ids: readonly string[]): Pr
  * creates the seal if none exists yet. A seal cannot be created inside a transaction or after a clock jump, so the
  * result is then null.
  */
-export async function getCoveringSealLine(deps: SealDeps, id: string): Promise<string | null> {
-  const known = await firstSealAfter(deps.db, id)
-  if (known) return sealLine(known)
+export async function getPrintableTrailSeal(deps: SealDeps, id: string): Promise<string | null> {
+  const known = await findSealCoveringEvent(deps.db, id)
+  if (known) return formatShortTrailSeal(known)
   if (hasClockLeapt() || (deps.db as {isTransaction?: boolean}).isTransaction) return null
   const newest = await sealTrail(deps)
-  return sealLine((await firstSealAfter(deps.db, id)) ?? newest)
+  return formatShortTrailSeal((await findSealCoveringEvent(deps.db, id)) ?? newest)
 }
 
 /**
@@ -114,7 +122,7 @@ export async function getCoveringSealLine(deps: SealDeps, id: string): Promise<s
  * the old keys that they name.
  */
 export async function retireSigningKeys(tx: Tx, {keys}: SealDeps): Promise<void> {
-  for (const {publicKey} of await signingKeys(tx.db))
+  for (const {publicKey} of await selectSealPublicKeys(tx.db))
     if (publicKey !== deriveSealPublicKey(keys))
       tx.record({type: keyRetiredEventType, subject: 'Seal', subjectId: publicKey})
 }

@@ -2,9 +2,9 @@ import {type Deps, transact, translator} from '#core'
 import {conflict} from '#lib'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {isMailEnabled, queueMail} from '#services/mail'
-import {sealLateEvents, sealTrail} from './seal.actions.ts'
-import {listSealRecipients, newestSeal, sealsPath, trailVerificationSubject} from './seal.store.ts'
-import {sealFileName, sealText} from './seal.ts'
+import {sealLateCommittedEvents, sealTrail} from './seal.actions.ts'
+import {findNewestTrailSeal, listSealRecipients, sealsPath, trailVerificationSubject} from './seal.store.ts'
+import {sealFileName, serialiseTrailSeal} from './seal.ts'
 import {verifyTrail} from './verify.ts'
 
 /**
@@ -20,7 +20,7 @@ async function verifyAndRecord(
   deps: Deps,
   {caller, progress, signal}: JobRun,
 ): Promise<TrailVerificationSummary | null> {
-  const total = (await newestSeal(deps.db))?.events || 1
+  const total = (await findNewestTrailSeal(deps.db))?.events || 1
   try {
     const {events, problems, late} = await verifyTrail(deps, {
       onSeal(seal) {
@@ -28,7 +28,7 @@ async function verifyAndRecord(
         progress(Math.min(1, seal.events / total))
       },
     })
-    await sealLateEvents(deps, late)
+    await sealLateCommittedEvents(deps, late)
     const differences = problems.slice(0, maxRecordedProblems).map(({problem, event}) => `${problem} ${event}`)
     const after = {events, problems: problems.length, differences}
     await transact(deps, caller, async (tx) =>
@@ -66,8 +66,8 @@ export const verifyAndMailSeal: JobRunner = async (deps, run) => {
   const {key, values} = trailVerificationMessage(verified)
   const mail = {
     subject: t(verified.problems === 0 ? 'seal.mail.subject' : 'seal.mail.subjectBroken', {day}),
-    text: [t(key, values), t('seal.mail.keep'), sealText(seal)].join('\n\n'),
-    attachments: [{name: sealFileName(seal), type: 'text/plain', bytes: Buffer.from(sealText(seal))}],
+    text: [t(key, values), t('seal.mail.keep'), serialiseTrailSeal(seal)].join('\n\n'),
+    attachments: [{name: sealFileName(seal), type: 'text/plain', bytes: Buffer.from(serialiseTrailSeal(seal))}],
     once: `seal ${day}`,
   }
   for (const {address} of isMailEnabled(deps) ? await listSealRecipients(deps.db) : [])

@@ -3,18 +3,18 @@ import {forbidden, invalidField} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {isMailEnabled, mailAddressField, queueMail} from '#services/mail'
 import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {sealTrail} from './seal.actions.ts'
 import {type TrailVerificationSummary, trailVerificationMessage} from './seal.jobs.ts'
 import {
+  findNewestTrailSeal,
   listSealRecipients,
-  newestSeal,
   sealRecipients,
   sealsPath,
   trailVerificationSubject,
   verifyTrailJob,
 } from './seal.store.ts'
-import {maxSealTextLength, parseSealReference, sealFileName, sealLine, sealText} from './seal.ts'
+import {formatShortTrailSeal, maxSealTextLength, parseSealReference, sealFileName, serialiseTrailSeal} from './seal.ts'
 import {isKnownSeal} from './verify.ts'
 
 const recipientPath = (id: string) => `${sealsPath}/recipients/${id}`
@@ -27,7 +27,7 @@ function requireReader({state: {caller}}: Ctx) {
 async function sealsPage(ctx: Ctx, deps: Deps) {
   const {ability} = requireReader(ctx)
   const t = translatorFor(ctx)
-  const seal = await newestSeal(deps.db)
+  const seal = await findNewestTrailSeal(deps.db)
   const [last] = await loadRecordEvents(
     deps.db,
     trailVerificationSubject.subject,
@@ -38,7 +38,7 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
   const mayName = canSome(ability, 'edit', 'SealRecipient')
   return {
     ...pageHead(t('seal.title'), {label: t('trail.title'), href: '/trail'}),
-    seal: seal ? {sealedAt: seal.sealedAt, since: seal.since, line: sealLine(seal)} : null,
+    seal: seal ? {sealedAt: seal.sealedAt, since: seal.since, line: formatShortTrailSeal(seal)} : null,
     verification:
       last && verified
         ? {
@@ -83,9 +83,9 @@ export function sealRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'seal', above: (_, t) => [{label: t('seal.title'), href: sealsPath}]})
   router.get(`${sealsPath}/newest.txt`, async (ctx) => {
     requireReader(ctx)
-    const seal = (await newestSeal(deps.db)) ?? (await sealTrail(deps))
+    const seal = (await findNewestTrailSeal(deps.db)) ?? (await sealTrail(deps))
     ctx.attachment(sealFileName(seal))
-    ctx.body = sealText(seal)
+    ctx.body = serialiseTrailSeal(seal)
   })
   form('verify', {
     path: `${sealsPath}/verification`,
@@ -94,8 +94,8 @@ export function sealRoutes(router: Routes, deps: Deps): void {
     async check({seal}) {
       if (!seal) return []
       const reference = parseSealReference(seal)
-      if (!reference) return [problemAt('seal', 'seal.problem.unreadable')]
-      return (await isKnownSeal(deps.db, reference)) ? [] : [problemAt('seal', 'seal.problem.unknown')]
+      if (!reference) return [buildFieldError('seal', 'seal.problem.unreadable')]
+      return (await isKnownSeal(deps.db, reference)) ? [] : [buildFieldError('seal', 'seal.problem.unknown')]
     },
     async handle({actor: {accountId}}, {seal}) {
       return {
@@ -121,7 +121,7 @@ export function sealRoutes(router: Routes, deps: Deps): void {
     adapt: ({isGovernor}) => (isGovernor ? {} : {namedIn: field.text(200)}),
     suggest: () => ({namedOn: deps.clock.today()}),
     check: ({namedOn}) =>
-      namedOn && namedOn > deps.clock.today() ? [problemAt('namedOn', 'seal.problem.future')] : [],
+      namedOn && namedOn > deps.clock.today() ? [buildFieldError('namedOn', 'seal.problem.future')] : [],
     run: (tx, _, input) =>
       sealRecipients.add(tx, 'edit', input).catch((error) => {
         throw isDuplicateKeyError(error) ? invalidField('address', 'seal.problem.twice') : error

@@ -14,7 +14,7 @@ export const trailVerificationSubject = {subject: 'Seal', subjectId: 'verificati
  * Creates the `readable` query for a record type related to audit trail seals, such as `SealRecipient`. The ids are
  * taken from audit events rather than from the type's table, so that the history of a deleted recipient stays visible.
  */
-export const readableSealSubjectIds =
+export const createSealHistoryAccessQuery =
   (subject: string): RecordKind['readable'] =>
   (db, ability) =>
     canSome(ability, 'read', 'Seal')
@@ -29,7 +29,7 @@ export const sealRecipients = entity('sealRecipient', {
     label: 'seal.recipient',
     messages: 'seal',
     href: () => sealsPath,
-    readable: readableSealSubjectIds('SealRecipient'),
+    readable: createSealHistoryAccessQuery('SealRecipient'),
   },
 })
 
@@ -52,14 +52,14 @@ const seals = (db: Reader) =>
       'mac',
     ])
 
-export const newestSeal = (db: Reader) => seals(db).orderBy('number', 'desc').limit(1).executeTakeFirst()
+export const findNewestTrailSeal = (db: Reader) => seals(db).orderBy('number', 'desc').limit(1).executeTakeFirst()
 
 export const sealByNumber = (db: Reader, number: number) => seals(db).where('number', '=', number).executeTakeFirst()
 
-export const firstSealAfter = (db: Reader, id: string) =>
+export const findSealCoveringEvent = (db: Reader, id: string) =>
   seals(db).where('lastEventId', '>=', id).orderBy('lastEventId').orderBy('number').limit(1).executeTakeFirst()
 
-export async function* sealsUpTo(db: Reader, last: number): AsyncGenerator<SealRow> {
+export async function* streamTrailSealsUpTo(db: Reader, last: number): AsyncGenerator<SealRow> {
   for (let after = 0; after < last; ) {
     const rows = await seals(db)
       .where('number', '>', after)
@@ -72,7 +72,7 @@ export async function* sealsUpTo(db: Reader, last: number): AsyncGenerator<SealR
   }
 }
 
-export const leavesOfSeal = async (db: Reader, number: number): Promise<Uint8Array> =>
+export const loadEncryptedMerkleLeaves = async (db: Reader, number: number): Promise<Uint8Array> =>
   (await db.selectFrom('trailSeal').select('leaves').where('number', '=', number).executeTakeFirstOrThrow()).leaves
 
 /**
@@ -112,7 +112,7 @@ export const eventsBetween = (db: Reader, after: string, before: string, limit: 
 export const eventsWithIds = async (db: Reader, ids: string[]) =>
   ids.length === 0 ? [] : db.selectFrom('event').selectAll().where('id', 'in', ids).orderBy('id').execute()
 
-export const signingKeys = (db: Reader) => db.selectFrom('trailSeal').select('publicKey').distinct().execute()
+export const selectSealPublicKeys = (db: Reader) => db.selectFrom('trailSeal').select('publicKey').distinct().execute()
 
 export const listKeyRetirementEvents = (db: Reader) =>
   db.selectFrom('event').selectAll().where('type', '=', keyRetiredEventType).execute()

@@ -31,14 +31,16 @@ previous: ${seal.previous}
 key: ${seal.publicKey}
 `
 
-export const sealText = (seal: Seal): string => `${signedText(seal)}signature: ${seal.signature}\n`
+export const serialiseTrailSeal = (seal: Seal): string => `${signedText(seal)}signature: ${seal.signature}\n`
 
-export const sealHash = (seal: Seal): string => hash('sha256', sealText(seal))
+export const sealHash = (seal: Seal): string => hash('sha256', serialiseTrailSeal(seal))
 
-export const sealMac = (keys: Keys, seal: Seal): string => blindIndex(keys, 'trail seal', sealText(seal))
+export const calculateTrailSealMac = (keys: Keys, seal: Seal): string =>
+  blindIndex(keys, 'trail seal', serialiseTrailSeal(seal))
 
 /** Formats a seal as one short line that can be printed on a document and typed back in. */
-export const sealLine = (seal: Seal): string => `mukda-seal ${seal.number} ${sealHash(seal).match(/.{8}/g)?.join(' ')}`
+export const formatShortTrailSeal = (seal: Seal): string =>
+  `mukda-seal ${seal.number} ${sealHash(seal).match(/.{8}/g)?.join(' ')}`
 
 export const sealFileName = ({number}: Seal): string => `mukda-seal-${number}.txt`
 

@@ -4,7 +4,12 @@ import {setImmediate as nextTurn} from 'node:timers/promises'
 import {type Deps, hashPayload, isMissingTableError, type Reader, recordKinds} from '#core'
 import {idPattern} from '#lib'
 import type {SealedEventDifference} from './leaves.ts'
-import {findDisposedEventIds, unloggedRows, type VerifiedEvent, verificationBatchSize} from './verify.store.ts'
+import {
+  type EventToVerify,
+  findDisposedEventIds,
+  findRowsWithoutAuditEvent,
+  verificationBatchSize,
+} from './verify.store.ts'
 
 /** The types of problem that verification can find. Their labels are the messages `trail.problem.<problem>`. */
 export type TrailProblem =
@@ -22,13 +27,13 @@ export type TrailVerificationIssue = {event: string; problem: TrailProblem; reco
 const timeToleranceMs = 1000
 
 /** Yields, in batches, the records that have no audit event. */
-export async function* unloggedRecords(
+export async function* findRecordsWithoutAuditEvent(
   {db, modules}: Pick<Deps, 'db' | 'modules'>,
   mayLackTables: boolean,
 ): AsyncGenerator<TrailVerificationIssue[]> {
   for (const [subject, {table}] of recordKinds({modules}))
     for (let after: string | undefined = ''; table && after !== undefined; ) {
-      const batch: Awaited<ReturnType<typeof unloggedRows>> | null = await unloggedRows(
+      const batch: Awaited<ReturnType<typeof findRowsWithoutAuditEvent>> | null = await findRowsWithoutAuditEvent(
         db,
         {subject, table},
         after,
@@ -47,7 +52,7 @@ export async function* unloggedRecords(
  */
 export async function verifyEvents(
   db: Reader,
-  events: VerifiedEvent[],
+  events: EventToVerify[],
 ): Promise<{problems: TrailVerificationIssue[]; disposed: number}> {
   const wrong: TrailVerificationIssue[] = []
   for (const event of events) for (const problem of findEventProblems(event)) wrong.push({event: event.id, problem})
@@ -68,7 +73,7 @@ function findEventProblems({
   actingFor,
   address,
   requestId,
-}: VerifiedEvent): TrailProblem[] {
+}: EventToVerify): TrailProblem[] {
   const problems: TrailProblem[] = []
   // The digest and the MAC encode null as `\x01`, so they would not detect a null replaced by that value.
   if (actingFor === '\x01' || address === '\x01' || requestId === '\x01') problems.push('altered')

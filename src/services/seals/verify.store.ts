@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {cachedQuery, type Database, type Reader} from '#core'
 
-export type VerifiedEvent = Database['event'] & {salt: string | null; body: string | null}
+export type EventToVerify = Database['event'] & {salt: string | null; body: string | null}
 
 export const verificationBatchSize = 2000
 
@@ -18,14 +18,14 @@ const eventsAfter = cachedQuery((db: Reader, {after, last}: {after: string; last
 )
 
 /** The next events after an id and up to `last`, with those payloads that still exist. */
-export const loadNextEventBatch = (db: Reader, after: string, last?: string): Promise<VerifiedEvent[]> =>
+export const loadNextEventBatch = (db: Reader, after: string, last?: string): Promise<EventToVerify[]> =>
   eventsAfter(db, {after, last})
 
 /**
  * Checks the next batch of `table` after an id. Returns the ids of rows that lack an audit event (`untold`) and the
  * batch's last id.
  */
-export async function unloggedRows(
+export async function findRowsWithoutAuditEvent(
   db: Reader,
   {table, subject}: {table: string; subject: string},
   after: string,

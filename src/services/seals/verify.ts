@@ -4,36 +4,41 @@ import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, pendingMigrations, type Reader} from '#core'
 import {
+  type AuditEventMerkleLeaf,
   buildSealLeaf,
   calculateLeavesRoot,
   compareSealedLeaves,
   decryptLeaves,
   hasValidEventMac,
-  type SealLeaf,
   type StoredEvent,
 } from './leaves.ts'
 import {
   eventsWithIds,
-  leavesOfSeal,
+  findNewestTrailSeal,
   listKeyRetirementEvents,
+  loadEncryptedMerkleLeaves,
   loadLateSealedIds,
-  newestSeal,
   parseLateEventIds,
   sealByNumber,
-  sealsUpTo,
+  streamTrailSealsUpTo,
 } from './seal.store.ts'
 import {
+  calculateTrailSealMac,
   deriveSealPublicKey,
   hasValidSealSignature,
   noPreviousSealHash,
   type Seal,
   type SealReference,
   sealHash,
-  sealMac,
 } from './seal.ts'
 import type {SealRow} from './tables.ts'
 import {listEventsBeforeEmptyId, loadNextEventBatch, verificationBatchSize} from './verify.store.ts'
-import {type TrailProblem, type TrailVerificationIssue, unloggedRecords, verifyEvents} from './verify-events.ts'
+import {
+  findRecordsWithoutAuditEvent,
+  type TrailProblem,
+  type TrailVerificationIssue,
+  verifyEvents,
+} from './verify-events.ts'
 
 export type TrailVerification = {
   events: number
@@ -63,7 +68,7 @@ type Options = {
   /** The modules whose records are checked for having an audit event. */
   modules?: Deps['modules']
   /** Called for each seal, with the leaves calculated from the current state of its events. */
-  onSeal?(seal: Seal, leaves: readonly SealLeaf[]): Promise<void> | void
+  onSeal?(seal: Seal, leaves: readonly AuditEventMerkleLeaf[]): Promise<void> | void
 }
 
 type VerifyDeps = Pick<Deps, 'db' | 'keys'>
@@ -97,7 +102,7 @@ export async function verifyTrail(
   const {db, keys} = deps
   // Data from an earlier version is verified without migrating it.
   const pending = await pendingMigrations(db)
-  const newest = pending.includes('0144-trail-seals') ? undefined : await newestSeal(db)
+  const newest = pending.includes('0144-trail-seals') ? undefined : await findNewestTrailSeal(db)
   const found: TrailVerification = {
     events: 0,
     ok: true,
@@ -116,13 +121,13 @@ export async function verifyTrail(
     // The stored seals were regenerated, so their claim about when sealing began cannot be trusted.
     walk.macsFrom = ''
   }
-  for await (const problems of unloggedRecords({db, modules}, pending.length > 0)) report(walk, problems)
+  for await (const problems of findRecordsWithoutAuditEvent({db, modules}, pending.length > 0)) report(walk, problems)
   for (const {id} of await listEventsBeforeEmptyId(db)) report(walk, [{event: id, problem: 'inserted'}])
 
   const late = newest ? await loadLateSealedIds(db, found.seals) : new Set()
   let previous = noPreviousSealHash
   let after = ''
-  for await (const seal of sealsUpTo(db, found.seals)) {
+  for await (const seal of streamTrailSealsUpTo(db, found.seals)) {
     if (seal.previous !== previous) report(walk, [buildSealIssue(seal, 'seal-unchained')])
     const events: StoredEvent[] = await eventsWithIds(db, parseLateEventIds(seal))
     for await (const some of readAndCheckEvents(walk, after, seal.lastEventId))
@@ -179,10 +184,14 @@ async function* readAndCheckEvents(
  * Verifies one seal against its events and reports any problems.
  * @returns the events' leaves, without those of events that were merely committed late
  */
-async function verifySeal(walk: VerificationState, seal: SealRow, events: StoredEvent[]): Promise<SealLeaf[]> {
+async function verifySeal(
+  walk: VerificationState,
+  seal: SealRow,
+  events: StoredEvent[],
+): Promise<AuditEventMerkleLeaf[]> {
   const leaves = events.map(buildSealLeaf)
   const hasItsRoot = calculateLeavesRoot(leaves) === seal.root
-  if (hasItsRoot && seal.mac === sealMac(walk.keys, seal)) {
+  if (hasItsRoot && seal.mac === calculateTrailSealMac(walk.keys, seal)) {
     walk.hasSeenMac ||= events.length > 0
     return leaves
   }
@@ -199,10 +208,10 @@ async function reportSealDifferences(
   walk: VerificationState,
   seal: SealRow,
   events: StoredEvent[],
-): Promise<SealLeaf[]> {
+): Promise<AuditEventMerkleLeaf[]> {
   const {db, keys, found} = walk
-  const sealed = decryptLeaves(keys, seal.number, await leavesOfSeal(db, seal.number))
-  const leaves: SealLeaf[] = []
+  const sealed = decryptLeaves(keys, seal.number, await loadEncryptedMerkleLeaves(db, seal.number))
+  const leaves: AuditEventMerkleLeaf[] = []
   for (const event of events)
     if (sealed && !sealed.has(event.id) && hasValidEventMac(keys, event)) found.late.push(event.id)
     else leaves.push(buildSealLeaf(event))

@@ -92,7 +92,7 @@ const sizes = [16, 64, 256, 1024]
  * as the bucket lists of its trigrams. Batches cover whole days, latest first, and grow in size. Each batch is padded
  * to a fixed length by repeating a bucket, so that the same few SQL statements can be reused.
  */
-export function* candidateBucketBatches(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
+export function* findCandidateSearchBuckets(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
   let lot = 0
   for (const buckets of intersectBucketLists(
     words,

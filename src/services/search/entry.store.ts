@@ -16,8 +16,8 @@ import {
   withoutIndex,
 } from '#core'
 import {createObjectCache} from '#lib'
-import {type Day, type Lang, searchText} from '#thai'
-import {calculateSearchBucket, candidateBucketBatches, undatedEntryDay, unindexedBucket} from './bucket.ts'
+import {buildNormalisedSearchText, type Day, type Lang} from '#thai'
+import {calculateSearchBucket, findCandidateSearchBuckets, undatedEntryDay, unindexedBucket} from './bucket.ts'
 import {parseSearchCursor, selectLookupWords} from './search.ts'
 import type {SearchHit, SearchIndex, SearchKind, SearchRequest, SearchSource} from './source.ts'
 
@@ -99,7 +99,7 @@ export function createIndexedSource<R extends {id: string}>(about: IndexedSource
       const fresh = await on([unindexedBucket])
       const bucketed: Entry[] = []
       const lists = await Promise.all(selectLookupWords(words).map((word) => buckets.listsOf(db, word)))
-      for (const lot of candidateBucketBatches(lists, question.from, params.day)) {
+      for (const lot of findCandidateSearchBuckets(lists, question.from, params.day)) {
         bucketed.push(...(await on(lot)))
         if (bucketed.length >= limit) break
       }
@@ -182,7 +182,7 @@ function createSourceIndex<R extends {id: string}>(
   const textOf = (row: R) =>
     about
       .texts(row)
-      .flatMap((text) => (text && searchText(text)) || [])
+      .flatMap((text) => (text && buildNormalisedSearchText(text)) || [])
       .join(' ')
   const enter = (db: Writer, found: R[]) =>
     overwriteMany(

@@ -11,7 +11,7 @@ import {
 } from '#core'
 import {createObjectCache} from '#lib'
 import {searchHelpTaskPaths, searchHelpTasks} from '#services/help'
-import {type Lang, searchText, splitWords} from '#thai'
+import {buildNormalisedSearchText, type Lang, splitWords} from '#thai'
 import {findNavEntry, listNavEntries} from '#web'
 import type {QueryVariant} from './query.ts'
 
@@ -41,7 +41,7 @@ export type PageHit = {href: string; title: string; under: string}
 type OpenPage = {label: string; href: string; under: string; names: string[]; text: string}
 
 /** Builds a search key without dots, because people type abbreviations with or without them. */
-const toDotlessKey = (text: string): string => searchText(text).replaceAll('.', '')
+const toDotlessKey = (text: string): string => buildNormalisedSearchText(text).replaceAll('.', '')
 
 async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
   const {ability, actor} = caller

@@ -1,5 +1,5 @@
 // Parses a search query, including quoted phrases, labelled document numbers and abbreviations.
-import {arabicDigits, cleanText, searchText} from '#thai'
+import {arabicDigits, buildNormalisedSearchText, cleanText} from '#thai'
 import type {AbbreviationMap} from './short-forms.ts'
 import type {SearchKind} from './source.ts'
 
@@ -75,7 +75,7 @@ function alternativeSpelling(text: string): string {
 const maxVariants = 8
 
 function buildQueryVariant(texts: string[]): QueryVariant {
-  const byKey = new Map(texts.map((text) => [searchText(text), text.trim()]))
+  const byKey = new Map(texts.map((text) => [buildNormalisedSearchText(text), text.trim()]))
   const sorted = [...byKey].filter(([key]) => key !== '').sort(([a], [b]) => b.length - a.length)
   return {words: sorted.map(([key]) => key), spaced: sorted.map(([, text]) => text)}
 }

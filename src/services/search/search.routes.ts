@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {invalid, refusalHttpStatus} from '#lib'
 import {type Ctx, parseQueryParams, type Routes, show, translatorFor, wantsJson} from '#web'
-import {zodProblems} from '#web/fields'
+import {zodErrorToFieldErrors} from '#web/fields'
 import {findHelpHits, findPages} from './pages.ts'
 import {parseSearchQuery} from './query.ts'
 import {buildSearchSuggestions, type SearchResults, searchPage} from './search.page.ts'
@@ -33,7 +33,7 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
     ctx.body = found ? deps.render('search/suggestions', buildSearchSuggestions(found, typed, t), lang) : ''
     return
   }
-  const problems = read.success ? [] : zodProblems(read.error)
+  const problems = read.success ? [] : zodErrorToFieldErrors(read.error)
   if (!read.success && wantsJson(ctx)) throw invalid(problems)
   const maxHits = read.data?.kind ? hitLimits.ofOneKind : hitLimits.ofEachKind
   const found = read.success ? await runSearch(ctx, deps, offered, read.data, maxHits) : null

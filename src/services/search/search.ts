@@ -1,7 +1,7 @@
 // The search form, paging, and excerpts of the hits.
 import {z} from 'zod'
-import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#thai'
-import {optionalChoice, optionalText, optionalThaiDate, problemAt, withCrossChecks} from '#web/fields'
+import {arabicDigits, buildNormalisedSearchText, cleanText, type Day, endOfTime, isDay} from '#thai'
+import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, withCrossChecks} from '#web/fields'
 import {parseSearchQuery, type QueryVariant} from './query.ts'
 import {type SearchHit, type SearchRequest, searchKinds} from './source.ts'
 
@@ -32,9 +32,9 @@ export const searchForm = withCrossChecks(
   }),
   ({q, from, to}) => [
     ...(q && parseSearchQuery(q).readings[0].words.length > maxQueryWords
-      ? [problemAt('q', 'search.problem.manyWords', {most: maxQueryWords})]
+      ? [buildFieldError('q', 'search.problem.manyWords', {most: maxQueryWords})]
       : []),
-    ...(from && to && to < from ? [problemAt('to', 'search.problem.beforeFrom')] : []),
+    ...(from && to && to < from ? [buildFieldError('to', 'search.problem.beforeFrom')] : []),
   ],
 )
 export type SearchQuery = z.output<typeof searchForm>
@@ -54,8 +54,8 @@ export function buildHitExcerpt(
   {title, under, texts = []}: SearchHit,
   readings: readonly QueryVariant[],
 ): string | null {
-  const shown = searchText(title, under ?? '')
-  const all = shown + searchText(...texts.map((text) => text ?? ''))
+  const shown = buildNormalisedSearchText(title, under ?? '')
+  const all = shown + buildNormalisedSearchText(...texts.map((text) => text ?? ''))
   const matching = readings.find(({words}) => words.every((each) => all.includes(each))) ?? readings[0]
   const word = matching?.words.find((each) => !shown.includes(each))
   if (!word) return null

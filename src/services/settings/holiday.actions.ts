@@ -7,11 +7,11 @@ import {
   insertHolidayYear,
   listHolidayChanges,
   listYearHolidays,
-  officeHolidays,
+  loadOfficeHolidayChanges,
 } from './holiday.store.ts'
-import {type HolidayEntry, holidayEntries, parseHolidayYear} from './holiday.ts'
+import {type HolidayEntry, mergeHolidayChanges, parseHolidayYear} from './holiday.ts'
 import {buildSetByColumns} from './setting.actions.ts'
-import {holidayAlert} from './setting.alert.ts'
+import {buildHolidayChangeAlert} from './setting.alert.ts'
 import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
 
 /**
@@ -58,7 +58,7 @@ async function recordChange(tx: Tx, day: Day, verb: HolidayVerb, name: string | 
     subjectId: day,
     after: {day, ...(name ? {name} : {})},
     reason,
-    alert: await (verb === 'removed' ? holidayAlert(tx, [], [day]) : holidayAlert(tx, [day], [])),
+    alert: await (verb === 'removed' ? buildHolidayChangeAlert(tx, [], [day]) : buildHolidayChangeAlert(tx, [day], [])),
   })
 }
 
@@ -88,10 +88,10 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   const {days, problems} = parseHolidayYear(input.days, input.year)
   if (problems.length > 0) throw invalid(problems)
   const year = input.year - buddhistOffset
-  const {latest, years} = await officeHolidays(tx.db, year)
+  const {latest, years} = await loadOfficeHolidayChanges(tx.db, year)
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
   const listed = new Set(days.map(({day}) => day))
-  const before = holidayEntries(shipped, {latest, years}).filter(({removed}) => !removed)
+  const before = mergeHolidayChanges(shipped, {latest, years}).filter(({removed}) => !removed)
   const gone = before.filter(({day}) => !listed.has(day))
   const known = new Set(before.map(({day}) => day))
   const buildChange = (day: Day, verb: HolidayVerb, name: string | null): HolidayChangeTable => {
@@ -109,7 +109,7 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
     subjectId: String(input.year),
     after: {year: input.year, days: days.length},
     reason: input.reason,
-    alert: await holidayAlert(tx, [...listed.difference(known)], [...known.difference(listed)]),
+    alert: await buildHolidayChangeAlert(tx, [...listed.difference(known)], [...known.difference(listed)]),
   })
   return days.length
 }

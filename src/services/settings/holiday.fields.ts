@@ -16,7 +16,7 @@ export type NewHoliday = Input<typeof newHolidayFields>
 export const holidayChangeFields = {reason, version: seenVersionField}
 export type HolidayChange = Input<typeof holidayChangeFields>
 
-export const newYearFields = {
+export const holidayYearFields = {
   year: field.custom({kind: 'number', label: 'setting.holiday.yearLabel'}, buddhistYearSchema()),
   days: field.custom(
     {kind: 'textarea', label: 'setting.holiday.days', help: 'setting.holiday.daysHelp', rows: 14},

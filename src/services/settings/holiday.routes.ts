@@ -4,7 +4,7 @@ import {listRoutes} from '#services/lists'
 import {buddhistOffset, isDay, yearOf} from '#thai'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
-import {holidayChangeFields, newHolidayFields, newYearFields} from './holiday.fields.ts'
+import {holidayChangeFields, holidayYearFields, newHolidayFields} from './holiday.fields.ts'
 import {formatHolidayYear, holidayFormPage, holidayPage, holidaysPage} from './holiday.page.ts'
 import {holidayYears, listHolidayChanges, listYearHolidays} from './holiday.store.ts'
 import {buddhistYearSchema} from './holiday.ts'
@@ -29,7 +29,7 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
   form('addYear', {
     path: `${holidaysPath}/years/new`,
     postTo: `${holidaysPath}/years`,
-    fields: newYearFields,
+    fields: holidayYearFields,
     async values(_, ctx) {
       const year = requestedYear(ctx, deps)
       return {year, days: formatHolidayYear(await listYearHolidays(deps.db, year - buddhistOffset))}

@@ -2,11 +2,11 @@
 import {sql} from 'kysely'
 import {cached, cachedQuery, type Reader, type Writer} from '#core'
 import {buildHolidayCalendar, type Calendar, type Day, shippedHolidays, shippedHolidayYears, yearOf} from '#thai'
-import {type HolidayEntry, holidayEntries, type OfficeHolidays} from './holiday.ts'
+import {type HolidayEntry, mergeHolidayChanges, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
 /** Loads the office's holiday changes for one Gregorian year, or for all years. */
-export async function officeHolidays(db: Reader, year?: number): Promise<OfficeHolidays> {
+export async function loadOfficeHolidayChanges(db: Reader, year?: number): Promise<OfficeHolidays> {
   const changes = await db
     .selectFrom('holidayChange')
     .selectAll()
@@ -25,7 +25,7 @@ export const listHolidayChanges = (db: Reader, day: Day): Promise<HolidayChangeT
 /** Lists the holidays of a Gregorian year, with the office's changes applied. */
 export const listYearHolidays = cached(async (db, year: number): Promise<HolidayEntry[]> => {
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
-  return holidayEntries(shipped, await officeHolidays(db, year))
+  return mergeHolidayChanges(shipped, await loadOfficeHolidayChanges(db, year))
 })
 
 /** Lists the Gregorian years that have a holiday table, either built in or entered by the office. */
@@ -70,7 +70,7 @@ export async function holidayCalendar(db: Reader): Promise<Calendar> {
   const key = db.getExecutor().adapter
   const known = cache.get(key)
   if (known?.stamp === stamp) return known.calendar
-  const rows = holidayEntries(shippedHolidays(), await officeHolidays(db))
+  const rows = mergeHolidayChanges(shippedHolidays(), await loadOfficeHolidayChanges(db))
   const days = rows.filter(({removed}) => !removed).map(({day, nameTh}) => ({day, name: nameTh}))
   const calendar = buildHolidayCalendar(days, await holidayYears(db))
   cache.set(key, {stamp, calendar})

@@ -22,7 +22,7 @@ export type HolidayEntry = {
 }
 
 /** All holidays, including removed ones, in order of time. */
-export function holidayEntries(shipped: readonly Holiday[], {latest, years}: OfficeHolidays): HolidayEntry[] {
+export function mergeHolidayChanges(shipped: readonly Holiday[], {latest, years}: OfficeHolidays): HolidayEntry[] {
   const known = new Map(shipped.map((holiday) => [holiday.day, holiday]))
   const days = [...new Set([...known.keys(), ...latest.keys()])].sort()
   return days.flatMap((day) => buildHolidayEntry(day, known.get(day), latest.get(day) ?? null, years) ?? [])

@@ -1,10 +1,10 @@
 // The office's settings, each valid from a day on, and its calendar of holidays.
 import {canSome, hasRole, type Module, translator} from '#core'
-import {defineTaskSource, whoCan} from '#services/tasks'
+import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {formatDay, isDay} from '#thai'
 import {holidayTasks} from './holiday.tasks.ts'
 import {settingLabel} from './setting.page.ts'
-import {isSettingKey, startPath} from './setting.ts'
+import {isSettingKey, officeSetupPath} from './setting.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -15,7 +15,7 @@ declare module '#core' {
 
 export {holidayCalendar} from './holiday.store.ts'
 export {listDisabledModules, moduleDependencies} from './optional-modules.ts'
-export {findUnrecordedPeriod, type RecordSource, type UnrecordedPeriod} from './records-begin.ts'
+export {findUnrecordedPeriod, type RecordKeepingStartSource, type UnrecordedPeriod} from './records-begin.ts'
 export {changeSetting, changeSettings} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
 export {
@@ -23,19 +23,19 @@ export {
   isSourceConfirmed,
   letterPrefix,
   listEarliestDates,
+  listSettingVersions,
   parseSettingValue,
   readSetting,
   readSettings,
   selectSettingValue,
-  settingRows,
 } from './setting.store.ts'
 export {
   newHolidayYearPath,
+  officeSetupPath,
   optionalModules,
   type SettingKey,
   settingFieldLabels,
   settingKeys,
-  startPath,
   validateSettingPeriod,
 } from './setting.ts'
 
@@ -47,7 +47,7 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
-  tasks: [defineTaskSource(whoCan('change', 'Holiday'), holidayTasks)],
+  tasks: [defineTaskSource(audienceWithPermission('change', 'Holiday'), holidayTasks)],
   nav: [
     {label: 'setting.holiday.nav', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
     {
@@ -55,7 +55,7 @@ export const settings: Module = {
       href: '/settings',
       group: 'office',
       order: 7,
-      under: [startPath],
+      under: [officeSetupPath],
       shows: (ability) => canSome(ability, 'read', 'Setting'),
     },
   ],

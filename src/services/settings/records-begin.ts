@@ -9,7 +9,7 @@ import type {SettingKey} from './setting.ts'
  * Defines when a module's records begin: the date in `setting` or, until the office sets it, a date inferred from the
  * earliest records (`firstDays`).
  */
-export type RecordSource = {
+export type RecordKeepingStartSource = {
   setting: SettingKey & `records.${string}`
   firstDays(db: Reader, today: Day): Promise<Day[]>
 }
@@ -34,7 +34,7 @@ export function inferRecordsStart(days: readonly Day[]): Day | null {
 /** Returns the part of a period before the records begin, or null if the records cover the whole period. */
 export async function findUnrecordedPeriod(
   db: Reader,
-  source: RecordSource,
+  source: RecordKeepingStartSource,
   {from, until, today}: {from: Day; until: Day; today: Day},
   t: Translate,
 ): Promise<UnrecordedPeriod | null> {

@@ -1,8 +1,8 @@
 import {isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalidField, newId} from '#lib'
-import {settingAlert} from './setting.alert.ts'
+import {buildSettingChangeAlert} from './setting.alert.ts'
 import type {SettingChange} from './setting.fields.ts'
-import {insertSetting, readSetting, settingRows} from './setting.store.ts'
+import {insertSetting, listSettingVersions, readSetting} from './setting.store.ts'
 import {getSettingDefinition, type SettingKey, type SettingValue, validateSettingPeriod} from './setting.ts'
 
 /**
@@ -21,7 +21,7 @@ export async function changeSetting(
   const wrong = validateSettingPeriod(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
   const before = await readSetting(tx.db, key, from)
-  const earlier = await settingRows(tx.db, key)
+  const earlier = await listSettingVersions(tx.db, key)
   const [latest] = earlier
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)
   const {value, to, reason} = change
@@ -37,7 +37,7 @@ export async function changeSetting(
       ...buildSetByColumns(tx),
     })
   } catch (error) {
-    if (isDuplicateKeyError(error)) throw changedMeanwhile((await settingRows(tx.db, key))[0])
+    if (isDuplicateKeyError(error)) throw changedMeanwhile((await listSettingVersions(tx.db, key))[0])
     throw error
   }
   // The trail translates role names only in a field called `role`.
@@ -49,7 +49,7 @@ export async function changeSetting(
     before: {[field]: before},
     after: {[field]: value, from, to},
     reason,
-    alert: isSetUp ? undefined : await settingAlert(tx, key, {before, value, from, to, earlier}),
+    alert: isSetUp ? undefined : await buildSettingChangeAlert(tx, key, {before, value, from, to, earlier}),
   })
 }
 
@@ -62,7 +62,7 @@ export async function changeSettings(
 ) {
   for (const [key, value] of Object.entries(values) as [SettingKey, SettingChange['value']][]) {
     if (JSON.stringify(value) === JSON.stringify(await readSetting(tx.db, key, tx.today))) continue
-    const [latest] = await settingRows(tx.db, key)
+    const [latest] = await listSettingVersions(tx.db, key)
     await changeSetting(tx, key, {value, reason, from: null, to: null, version: latest?.version ?? 0}, options)
   }
 }

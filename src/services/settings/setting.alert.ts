@@ -27,7 +27,11 @@ const channels: readonly SettingKey[] = ['report.open', 'centre.open']
 
 type Change = {before: unknown; value: unknown; from: Day; to: Day | null; earlier: readonly SettingTable[]}
 
-export async function settingAlert({db, today}: Tx, key: SettingKey, change: Change): Promise<Alert | undefined> {
+export async function buildSettingChangeAlert(
+  {db, today}: Tx,
+  key: SettingKey,
+  change: Change,
+): Promise<Alert | undefined> {
   const {before, value, from, to, earlier} = change
   // Saving the current value again also counts as a change if it overrides a scheduled future value.
   const wasToChange = earlier.some(({fromDay, toDay}) => fromDay > from || (toDay !== null && toDay >= from))
@@ -49,7 +53,11 @@ export async function settingAlert({db, today}: Tx, key: SettingKey, change: Cha
  * Builds an alert for holidays added or removed on dates up to today, because only those changes move deadlines that
  * have already passed.
  */
-export async function holidayAlert({db, today}: Tx, added: Day[], removed: Day[]): Promise<Alert | undefined> {
+export async function buildHolidayChangeAlert(
+  {db, today}: Tx,
+  added: Day[],
+  removed: Day[],
+): Promise<Alert | undefined> {
   const past = (days: Day[], key: string) => days.filter((day) => day <= today).map((day) => ({key, values: {day}}))
   const days = [...past(added, 'setting.alert.holidayAdded'), ...past(removed, 'setting.alert.holidayRemoved')]
   return days.length > 0 && (await hasStaffRoles(db)) ? {key: 'setting.alert.holidays', values: {days}} : undefined

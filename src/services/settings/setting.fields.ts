@@ -1,9 +1,16 @@
 // The fields of the form that changes a setting.
 import {z} from 'zod'
 import {roles} from '#core'
-import {plainNumber, readClockTime} from '#thai'
+import {normaliseIdentifierNumber, readClockTime} from '#thai'
 import {field, type Input} from '#web'
-import {choices, optionalText, optionalThaiDate, optionalWholeNumber, requiredLineList, requiredText} from '#web/fields'
+import {
+  multipleChoiceSchema,
+  optionalText,
+  optionalThaiDate,
+  optionalWholeNumber,
+  requiredLineList,
+  requiredText,
+} from '#web/fields'
 import {getSettingDefinition, optionalModules, type SettingKey, settingFieldLabels, switchValues} from './setting.ts'
 
 /** The hidden field with the version that the user saw. It defaults to 0 for a setting that was never changed. */
@@ -28,7 +35,7 @@ const areBands = (scores: number[]) =>
   scores.length === 4 && scores.every((score, at) => score >= 1 && score <= 100 && score < (scores[at - 1] ?? Infinity))
 
 const bands = optionalText(60)
-  .transform((text) => (text?.match(/[^\s,]+/g) ?? []).map((each) => Number(plainNumber(each))))
+  .transform((text) => (text?.match(/[^\s,]+/g) ?? []).map((each) => Number(normaliseIdentifierNumber(each))))
   .refine((scores) => scores.length === 0 || areBands(scores), 'setting.problem.bands')
   .transform((scores) => scores.join(', '))
 
@@ -41,8 +48,8 @@ export function settingValueField(key: SettingKey) {
   if (definition.kind === 'text') return field.text(definition.max, texts)
   if (definition.kind === 'switch') return field.radios(switchValues, 'setting.switch', texts)
   if (definition.kind === 'roles') {
-    const inOrder = choices(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
-    return field.parsedBy(field.checkboxes(roles, 'role', texts), inOrder)
+    const inOrder = multipleChoiceSchema(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
+    return field.withSchema(field.checkboxes(roles, 'role', texts), inOrder)
   }
   if (definition.kind === 'day') {
     const dayOrEmpty = optionalThaiDate().transform((day) => day ?? '')

@@ -1,12 +1,12 @@
 import {can, type Deps, langs, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {cleanText, type Day, searchText} from '#thai'
+import {buildNormalisedSearchText, cleanText, type Day} from '#thai'
 import {type Ctx, formGroup, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
 import {settingFields, settingValueField} from './setting.fields.ts'
 import {buildSettingSummary, settingLabel, settingMessageKey, settingPage} from './setting.page.ts'
-import {settingRows} from './setting.store.ts'
+import {listSettingVersions} from './setting.store.ts'
 import {getSettingDefinition, isSettingKey, type SettingKey, settingKeys} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
@@ -21,7 +21,7 @@ export function settingRoutes(router: Routes, deps: Deps): void {
       assertCanReadSettings(ctx)
       const key = String(ctx.params.key)
       if (!isSettingKey(key)) throw notFound()
-      return {key, label: settingLabel(key, translatorFor(ctx)), rows: await settingRows(deps.db, key)}
+      return {key, label: settingLabel(key, translatorFor(ctx)), rows: await listSettingVersions(deps.db, key)}
     },
     fields: settingFields,
     adapt: ({key}) => ({value: settingValueField(key)}),
@@ -45,7 +45,7 @@ function assertCanReadSettings(ctx: Ctx): void {
 async function loadSettings(ctx: Ctx, deps: Deps) {
   assertCanReadSettings(ctx)
   const q = cleanText(parseQueryParams(ctx).q ?? '').slice(0, maxSearchLength)
-  return settingsPage(await settingRows(deps.db), q, deps.clock.today(), translatorFor(ctx))
+  return settingsPage(await listSettingVersions(deps.db), q, deps.clock.today(), translatorFor(ctx))
 }
 
 /** The groups of the settings page, in display order. The labels are the messages `setting.group.<group>`. */
@@ -89,11 +89,11 @@ const groupOf = (key: SettingKey): Group =>
 function searchedText({key, value}: {key: SettingKey; value: string}): string {
   const messages = [settingMessageKey(key, 'label'), settingMessageKey(key, 'help'), `setting.group.${groupOf(key)}`]
   const texts = langs.flatMap((lang) => messages.map((message) => translator(lang)(message)))
-  return [key, value, ...texts].map((text) => searchText(text)).join(' ')
+  return [key, value, ...texts].map((text) => buildNormalisedSearchText(text)).join(' ')
 }
 
 function settingsPage(rows: SettingTable[], q: string, today: Day, t: Translate) {
-  const words = q.split(/\s+/).flatMap((word) => searchText(word) || [])
+  const words = q.split(/\s+/).flatMap((word) => buildNormalisedSearchText(word) || [])
   const isSearch = words.length > 0
   const rowsByKey = Map.groupBy(rows, (row) => row.settingKey)
   const all = settingKeys.map((key) => buildSettingSummary(key, rowsByKey.get(key) ?? [], today, t))

@@ -59,7 +59,7 @@ export async function readSettings(db: Reader, keys: readonly SettingKey[], day:
 }
 
 /** All rows of one setting or of all, latest first. */
-export const settingRows = (db: Reader, key?: SettingKey): Promise<SettingTable[]> =>
+export const listSettingVersions = (db: Reader, key?: SettingKey): Promise<SettingTable[]> =>
   db
     .selectFrom('setting')
     .selectAll()
@@ -76,7 +76,7 @@ export const insertSetting = (db: Writer, row: SettingTable) => db.insertInto('s
 
 /** Returns whether the office has ever stored a value for the setting. */
 export const isSettingStored = async (db: Reader, key: SettingKey): Promise<boolean> =>
-  (await settingRows(db, key)).length > 0
+  (await listSettingVersions(db, key)).length > 0
 
 /**
  * Returns whether any role other than administrator has been assigned. Until then, the office counts as still being set

@@ -3,7 +3,7 @@ import type {Role} from '#core'
 import type {Day} from '#thai'
 import {centreSettings} from './centre-settings.ts'
 
-export const startPath = '/start'
+export const officeSetupPath = '/start'
 
 /** The form for the holidays of a Buddhist year. */
 export const newHolidayYearPath = (year: number): string => `/settings/holidays/years/new?year=${year}`

@@ -20,12 +20,12 @@ type KnownStep = {label: string; about: string; href: string; isDone: boolean}
 type FirstStep = RecordStep | KnownStep
 
 /** A module's setup checklist. `title` is a message key, and the steps are in the order in which they can be done. */
-export type FirstSteps = {title: string; steps: FirstStep[]}
+export type SetupChecklist = {title: string; steps: FirstStep[]}
 
 declare module '#core' {
   interface Module {
     /** Returns the module's setup checklist, or null if the user is not responsible for these steps. */
-    firstSteps?(ability: Ability, deps: Deps): Promise<FirstSteps | null>
+    firstSteps?(ability: Ability, deps: Deps): Promise<SetupChecklist | null>
   }
 }
 
@@ -39,7 +39,7 @@ const textsOf = (step: FirstStep) =>
  * Returns the setup checklists that still have an incomplete step. `isNewOffice` is called only if a step may be
  * incomplete.
  */
-export async function listIncompleteFirstSteps(
+export async function listIncompleteSetupChecklists(
   deps: Deps,
   caller: Caller,
   isNewOffice: () => Promise<boolean>,

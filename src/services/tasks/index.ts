@@ -1,25 +1,25 @@
 // A user's pending tasks. Modules supply the tasks, and the Today page, navigation, briefing, calendar and
 // notifications read them.
 export {collectAvailableTasks, collectTasks} from './collect.ts'
-export {type FirstSteps, listIncompleteFirstSteps} from './first-steps.ts'
+export {listIncompleteSetupChecklists, type SetupChecklist} from './first-steps.ts'
 export {buildTaskQueue, expandTaskItems, type QueuedTask, type TaskQueueSection, taskQueueDays} from './queue.ts'
 export {
   type AccountCaller,
+  allOfficialsAudience,
   allUsersAudience,
-  anyAudience,
-  anyOfficial,
+  audienceWithPermission,
+  combineTaskAudiences,
   defineTaskSource,
   type ReadTasks,
   type TaskSource,
-  whoCan,
 } from './source.ts'
 export {
-  countTask,
+  buildSummaryTask,
   filterActionableTasks,
+  includeItemIfSingle,
   isTaskPending,
   loadTaskItems,
   maxTaskItems,
-  singleTaskItem,
   type Task,
   type TaskItem,
   type TaskTone,

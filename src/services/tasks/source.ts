@@ -19,13 +19,13 @@ export const defineTaskSource = (concerns: TaskAudience, read: ReadTasks): TaskS
 
 export const allUsersAudience: TaskAudience = () => true
 
-export const anyOfficial: TaskAudience = ({actor}) => actor.officialId !== null
+export const allOfficialsAudience: TaskAudience = ({actor}) => actor.officialId !== null
 
-export function whoCan<S extends Subject>(action: Action<S>, subject: S): TaskAudience {
+export function audienceWithPermission<S extends Subject>(action: Action<S>, subject: S): TaskAudience {
   return ({ability}) => canSome(ability, action, subject)
 }
 
-export function anyAudience(...groups: TaskAudience[]): TaskAudience {
+export function combineTaskAudiences(...groups: TaskAudience[]): TaskAudience {
   return (caller, deps) => groups.some((concerns) => concerns(caller, deps))
 }
 

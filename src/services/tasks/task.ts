@@ -94,14 +94,14 @@ export type Task = {
 }
 
 /** Returns one summary task for `count` records, or no task if the count is 0. */
-export const countTask = (key: string, count: number, href: string, more?: Partial<Task>): Task[] =>
+export const buildSummaryTask = (key: string, count: number, href: string, more?: Partial<Task>): Task[] =>
   count > 0 ? [{label: {key}, count, href, ...more}] : []
 
 /**
  * Returns the `items` property for a summary task that covers exactly one record, so that the Today page can name the
  * record and link to its form. Returns an empty object for any other count.
  */
-export const singleTaskItem = (count: number, item: TaskItem): Pick<Task, 'items'> =>
+export const includeItemIfSingle = (count: number, item: TaskItem): Pick<Task, 'items'> =>
   count === 1 ? {items: [item]} : {}
 
 /** Loads the records of a summary task, but only if there are few enough to list on the Today page. */

@@ -23,7 +23,7 @@ export function withCrossChecks<S extends z.ZodType<object>>(
 }
 
 /** Builds a validation error for a field from a message key. */
-export const problemAt = (field: string, key: string, values?: Problem['message']['values']): Problem => ({
+export const buildFieldError = (field: string, key: string, values?: Problem['message']['values']): Problem => ({
   field,
   message: values ? {key, values} : {key},
 })

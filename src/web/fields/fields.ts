@@ -2,7 +2,7 @@
 // `form.*`.
 import {z} from 'zod'
 import type {Message} from '#lib'
-import {arabicDigits, cleanLines, cleanProse, plainNumber, readBaht, readThaiDate} from '#thai'
+import {arabicDigits, cleanLines, cleanTextKeepingTabs, normaliseIdentifierNumber, readBaht, readThaiDate} from '#thai'
 
 /** Builds a string schema that normalises its input with `clean`. A missing field counts as empty. */
 const cleanedBy = (clean: (text: string) => string) =>
@@ -13,7 +13,7 @@ const cleanedBy = (clean: (text: string) => string) =>
 
 const cleanedText = cleanedBy(cleanLines)
 
-export const textWithTabs = cleanedBy(cleanProse)
+export const textWithTabsSchema = cleanedBy(cleanTextKeepingTabs)
 
 const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
   context.addIssue({code: 'custom', message: key, params: values})
@@ -29,10 +29,11 @@ export const optionalText = (max: number, input = cleanedText) =>
   input.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
 
 /** A required identifying number that is stored as text, such as a position number. */
-export const numberText = (max: number) => requiredText(max).transform(plainNumber)
+export const requiredIdentifierNumber = (max: number) => requiredText(max).transform(normaliseIdentifierNumber)
 
 /** An optional identifying number that is stored as text, such as a position number. Null if empty. */
-export const optionalNumberText = (max: number) => optionalText(max).transform((text) => text && plainNumber(text))
+export const optionalIdentifierNumber = (max: number) =>
+  optionalText(max).transform((text) => text && normaliseIdentifierNumber(text))
 
 /**
  * A list entered one item per line, in order and without duplicates. It needs at least one item, and each has at most
@@ -67,7 +68,7 @@ function readSatang(text: string, amount: AmountOptions, context: z.RefinementCt
 }
 
 /** An amount typed in baht, returned in satang. */
-export const baht = (amount: AmountOptions = {}) =>
+export const requiredBaht = (amount: AmountOptions = {}) =>
   cleanedText.transform((text, context) => readSatang(text, amount, context) ?? refuse(context, {key: 'form.required'}))
 
 /** An optional amount entered in baht and returned in satang. Null if empty. */
@@ -105,7 +106,7 @@ export const optionalChoice = <const V extends string>(values: readonly V[]) =>
   cleanedText.transform((text, context) => (text ? parseChoice(values, text, context) : null))
 
 /** Any number of the values, from checkboxes. */
-export const choices = <const V extends string>(values: readonly V[]) =>
+export const multipleChoiceSchema = <const V extends string>(values: readonly V[]) =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()

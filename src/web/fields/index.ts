@@ -1,24 +1,24 @@
 // The schemas that read what people type into a field. They load nothing of the web server, so workers use them too.
-export {problemAt, withCrossChecks} from './cross-checks.ts'
+export {buildFieldError, withCrossChecks} from './cross-checks.ts'
 export {
-  baht,
   checkboxFlag,
   choice,
-  choices,
-  numberText,
+  multipleChoiceSchema,
   optionalBaht,
   optionalChoice,
-  optionalNumberText,
+  optionalIdentifierNumber,
   optionalText,
   optionalThaiDate,
   optionalTickedValues,
   optionalWholeNumber,
   optionalYesNo,
+  requiredBaht,
+  requiredIdentifierNumber,
   requiredLineList,
   requiredText,
   requiredTickedIds,
-  textWithTabs,
+  textWithTabsSchema,
   thaiDate,
   wholeNumber,
 } from './fields.ts'
-export {zodProblems} from './zod-problems.ts'
+export {zodErrorToFieldErrors} from './zod-problems.ts'

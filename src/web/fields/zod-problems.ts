@@ -35,7 +35,7 @@ function issueToMessage(issue: Issue): Message {
 }
 
 /** One problem per field, the first that zod found there. `field` is the path joined by dots. */
-export function zodProblems(error: ZodError): Problem[] {
+export function zodErrorToFieldErrors(error: ZodError): Problem[] {
   const first = new Map<string, Problem>()
   for (const issue of error.issues) {
     const field = issue.path.map(String).join('.')

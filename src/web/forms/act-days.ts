@@ -18,7 +18,7 @@ declare module '#core' {
  * Lists the backdated fields of a submitted form, as pairs of field name and date. Only fields that say when something
  * was done (`actDay` fields) are considered.
  */
-export const pastActDays = (fields: ResolvedFields, input: object, today: Day): [name: string, day: Day][] =>
+export const listBackdatedFields = (fields: ResolvedFields, input: object, today: Day): [name: string, day: Day][] =>
   Object.entries(input).filter(([name, day]) => fields[name]?.widget.isActDay && isDay(String(day)) && day < today)
 
 export async function withPastDateHooks<T>(

@@ -32,7 +32,13 @@ function valueHasher(keys: Keys, {state}: Ctx) {
  * Builds the baseline that a form embeds to detect concurrent edits: the record's version, followed by a short hash of
  * each field's name and stored value.
  */
-export function createBaseline(keys: Keys, ctx: Ctx, version: number, names: readonly string[], stored: FormValues) {
+export function createFormBaseline(
+  keys: Keys,
+  ctx: Ctx,
+  version: number,
+  names: readonly string[],
+  stored: FormValues,
+) {
   const hashValue = valueHasher(keys, ctx)
   return `${version}.${names.map((name) => shortHash(name) + hashValue(name, stored[name])).join('')}`
 }
@@ -47,7 +53,7 @@ export function omitFromBaseline(baseline: string, names: readonly string[]): st
   return `${version}.${entries.replace(entryPattern, (entry) => (omitted.has(entry.slice(0, hashLength)) ? '' : entry))}`
 }
 
-export type Baseline = {
+export type FormBaseline = {
   /** The number of fields that the page had. */
   size: number
   has(name: string): boolean
@@ -59,7 +65,7 @@ export type Baseline = {
  * Parses the baseline (the hashes of the form's original values) that a request submitted. Returns null if it is
  * missing, or if its record version differs from the submitted `version` field.
  */
-export function readBaseline(keys: Keys, ctx: Ctx): Baseline | null {
+export function readBaseline(keys: Keys, ctx: Ctx): FormBaseline | null {
   const {baseline, version} = ctx.state.body
   const [, ofVersion, entries = ''] = /^(\d+)\.([\w-]+)$/.exec(String(baseline)) ?? []
   if (ofVersion === undefined || ofVersion !== version) return null

@@ -16,7 +16,9 @@ const maxConditions = 8
 const conditionKey = ({field, is}: VisibilityCondition): string => JSON.stringify([field, is])
 
 /** Numbers the conditions of a form. A condition on a field that the form does not have is ignored. */
-export function numberConditions(fields: readonly {name: string; shownIf?: VisibilityCondition | undefined}[]) {
+export function assignVisibilityConditionNumbers(
+  fields: readonly {name: string; shownIf?: VisibilityCondition | undefined}[],
+) {
   const declared = fields.flatMap(({shownIf}) =>
     shownIf && fields.some(({name}) => name === shownIf.field) ? shownIf : [],
   )
@@ -32,4 +34,4 @@ export function numberConditions(fields: readonly {name: string; shownIf?: Visib
   }
 }
 
-export type NumberedConditions = ReturnType<typeof numberConditions>
+export type NumberedConditions = ReturnType<typeof assignVisibilityConditionNumbers>

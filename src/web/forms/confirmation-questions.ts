@@ -3,7 +3,7 @@
 import {hash} from 'node:crypto'
 import type {Translate} from '#core'
 import {conflict} from '#lib'
-import {cleanProse, type Day, daysBetween, firstUncertainRow, isDay} from '#thai'
+import {cleanTextKeepingTabs, type Day, daysBetween, findFirstMisalignedTableRow, isDay} from '#thai'
 import type {Ctx} from '../http/context.ts'
 import {flattenFormFields, type ResolvedFields} from './field-set.ts'
 import type {FormState} from './form-route.ts'
@@ -22,7 +22,7 @@ export const hasDistantDateCheck = (fields: ResolvedFields): boolean =>
 
 const proseFields = (fields: ResolvedFields) => flattenFormFields(fields).filter(([, {widget}]) => widget?.keepsTables)
 
-export const hasProse = (fields: ResolvedFields): boolean => proseFields(fields).length > 0
+export const hasTablePreservingTextarea = (fields: ResolvedFields): boolean => proseFields(fields).length > 0
 
 export const acceptsConfirmationQuestions = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
 
@@ -30,7 +30,7 @@ export const acceptsConfirmationQuestions = ({state}: Ctx): boolean => state.bod
  * Builds the hidden `confirmed` value of a form's model, which every template submits along with `submission` and
  * `version`.
  */
-export const buildConfirmedField = ({detail, values}: FormState) => ({
+export const buildConfirmationHashField = ({detail, values}: FormState) => ({
   confirmed: String(detail.digest ?? values?.[confirmedField] ?? 'none'),
 })
 
@@ -64,7 +64,7 @@ type SentTexts = Pick<DistantDateInput, 'fields' | 'stored' | 'messages'> & {bod
 
 const maxQuotedLength = 80
 
-const toCleanProse = (value: unknown): string => (typeof value === 'string' ? cleanProse(value) : '')
+const toCleanProse = (value: unknown): string => (typeof value === 'string' ? cleanTextKeepingTabs(value) : '')
 
 /**
  * Builds a confirmation question for each new or edited text that seems to contain a pasted table whose columns cannot
@@ -74,7 +74,7 @@ export function listTableRowQuestions({fields, body, stored, messages}: SentText
   const before = new Map(Object.entries(stored ?? {}))
   return proseFields(fields).flatMap(([name, {widget}]) => {
     const text = toCleanProse(body[name])
-    const first = text === toCleanProse(before.get(name)) ? null : firstUncertainRow(text)
+    const first = text === toCleanProse(before.get(name)) ? null : findFirstMisalignedTableRow(text)
     if (first === null) return []
     const row = first.length > maxQuotedLength ? `${first.slice(0, maxQuotedLength)}…` : first
     return [

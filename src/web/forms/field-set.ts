@@ -3,7 +3,7 @@ import type {z} from 'zod'
 import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
-import {zodProblems} from '#web/fields'
+import {zodErrorToFieldErrors} from '#web/fields'
 import type {RequestState} from '../http/context.ts'
 import type {Field, Widget} from './field.ts'
 import type {FieldDefinition, FormValues} from './form.ts'
@@ -107,7 +107,7 @@ export function parseFormInput<T extends object>(fields: ResolvedFields, {body, 
   function readField(name: string, {widget, schema}: Field): unknown {
     const sent = Object.hasOwn(body, name) ? body[name] : undefined
     const parsed = schema.safeParse(widget.kind === 'file' ? uploads.filter(({field}) => field === name) : sent)
-    const [first] = parsed.success ? [] : zodProblems(parsed.error)
+    const [first] = parsed.success ? [] : zodErrorToFieldErrors(parsed.error)
     if (first) problems.push({field: name, message: first.message})
     return parsed.data
   }

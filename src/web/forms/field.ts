@@ -40,10 +40,10 @@ type Value<T, E> = E extends {optional: true} ? T | null : T
 export const custom = <T>(widget: Widget, schema: z.ZodType<T>): Field<T> => ({widget, schema})
 
 /** Returns a copy of a field that is validated by another schema. */
-export const parsedBy = <T>({widget}: Field, schema: z.ZodType<T>): Field<T> => ({widget, schema})
+export const withSchema = <T>({widget}: Field, schema: z.ZodType<T>): Field<T> => ({widget, schema})
 
 /** Types a required field as nullable, so that the form's `adapt` may remove it. */
-export const omissible = <T>(field: Field<T>): Field<T | null> => field
+export const asRemovableField = <T>(field: Field<T>): Field<T | null> => field
 
 function requiredOrOptional<T, E extends Extras>(
   widget: Widget,
@@ -67,8 +67,8 @@ export const textarea = <const E extends Extras>(max: number, extras?: E) =>
 export const prose = <const E extends Extras>(max: number, extras?: E) =>
   requiredOrOptional(
     {kind: 'textarea', max, keepsTables: true},
-    parse.requiredText(max, parse.textWithTabs),
-    parse.optionalText(max, parse.textWithTabs),
+    parse.requiredText(max, parse.textWithTabsSchema),
+    parse.optionalText(max, parse.textWithTabsSchema),
     extras,
   )
 
@@ -93,7 +93,7 @@ export const integer = <const E extends Extras>(min: number, max: number, extras
 
 /** A money field, entered in baht, whose value is in satang. Set `zero` to accept an amount of zero. */
 export const money = <const E extends Extras>(amount: {zero?: boolean}, extras?: E) =>
-  requiredOrOptional({kind: 'money'}, parse.baht(amount), parse.optionalBaht(amount), extras)
+  requiredOrOptional({kind: 'money'}, parse.requiredBaht(amount), parse.optionalBaht(amount), extras)
 
 export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras}, parse.checkboxFlag())
 
@@ -132,7 +132,10 @@ export const hidden = <T>(schema: z.ZodType<T>) => custom({kind: 'hidden'}, sche
 
 /** Any number of the values, each labelled by the message `<keyPrefix>.<value>`. */
 export const checkboxes = <const V extends string>(values: readonly V[], keyPrefix: string, extras?: Extras) =>
-  custom({kind: 'checkboxes', options: translatedOptions(values, keyPrefix), ...extras}, parse.choices(values))
+  custom(
+    {kind: 'checkboxes', options: translatedOptions(values, keyPrefix), ...extras},
+    parse.multipleChoiceSchema(values),
+  )
 
 /** A field for uploading several files. Their type and size are validated when they are stored. */
 export const files = (extras?: Extras) =>

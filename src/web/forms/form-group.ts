@@ -5,14 +5,14 @@ import {invalid, newId, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {redirectAfterChange, show, translatorFor, wantsJson} from '../rendering/page.ts'
-import {pastActDays, withPastDateHooks} from './act-days.ts'
-import {createBaseline, readBaseline} from './baseline.ts'
+import {listBackdatedFields, withPastDateHooks} from './act-days.ts'
+import {createFormBaseline, readBaseline} from './baseline.ts'
 import {
   acceptsConfirmationQuestions,
-  buildConfirmedField,
+  buildConfirmationHashField,
   describeConsequenceChanges,
   hasDistantDateCheck,
-  hasProse,
+  hasTablePreservingTextarea,
   listDistantDateQuestions,
   listTableRowQuestions,
   questionsNotice,
@@ -33,7 +33,7 @@ import {formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
 import {callerWithSubmission, type FormResult, type FormState, formRoute, initialFormState} from './form-route.ts'
-import {type CurrentForm, getInitialFormValues, listFormFieldNames, mergeChanges} from './merge.ts'
+import {type CurrentForm, getInitialFormValues, listFormFieldNames, mergeConcurrentFormEdits} from './merge.ts'
 
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
@@ -112,7 +112,7 @@ export const formGroup =
     }
 
     const baselineFor = (ctx: Ctx, version: number, current: CurrentForm) =>
-      createBaseline(deps.keys, ctx, version, listFormFieldNames(current), getInitialFormValues(current))
+      createFormBaseline(deps.keys, ctx, version, listFormFieldNames(current), getInitialFormValues(current))
 
     /**
      * Chooses the baseline (the hashes of the original values) to embed. A form that keeps an outdated version also
@@ -131,7 +131,7 @@ export const formGroup =
       const {values} = state
       const isOutdated = values !== null && version !== undefined && Number(values.version) !== version
       const baseline = isOutdated ? readBaseline(deps.keys, ctx) : null
-      const merge = baseline && values && mergeChanges(baseline, current, values)
+      const merge = baseline && values && mergeConcurrentFormEdits(baseline, current, values)
       return merge ? {...state, values: merge.values, merge} : state
     }
 
@@ -150,7 +150,7 @@ export const formGroup =
         if (Number(body.version) === (await form.version?.(record))) return
         await form.requireOpen?.(record, ctx)
         const current = await currentForm(record, ctx, {...initialFormState, values: body})
-        const merge = mergeChanges(baseline, current, body)
+        const merge = mergeConcurrentFormEdits(baseline, current, body)
         if (!merge?.isClean || current.version === undefined) return
         const renewed = {version: String(current.version), baseline: baselineFor(ctx, current.version, current)}
         ctx.state.body = Object.assign(merge.values, renewed)
@@ -181,8 +181,8 @@ export const formGroup =
       const values = {...stored, ...formatFormValues([...visible, ...hidden], {...suggested}, ctx.state.lang)}
       const shownValues = state.values ?? values
       const versioned = version === undefined ? {} : {version}
-      const mayAsk = form.follows || form.questions || hasDistantDateCheck(fields) || hasProse(fields)
-      const askBack = mayAsk ? buildConfirmedField(state) : {}
+      const mayAsk = form.follows || form.questions || hasDistantDateCheck(fields) || hasTablePreservingTextarea(fields)
+      const askBack = mayAsk ? buildConfirmationHashField(state) : {}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
@@ -249,7 +249,7 @@ export const formGroup =
       const t = translatorFor(ctx)
       const isAsked = acceptsConfirmationQuestions(ctx) && problems.length === 0
       const today = deps.clock.today()
-      const past = pastActDays(fields, read.partial, today)
+      const past = listBackdatedFields(fields, read.partial, today)
       const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null
       const newlyPast = past.flatMap(([name, day]) => (stored && Reflect.get(stored, name) === day ? [] : day))
       const far = isAsked ? listDistantDateQuestions({fields, input: read.partial, stored, messages, today}, t) : []

@@ -1,8 +1,8 @@
 // The view model of a form: each field with its label, what the person typed, and what is wrong with it.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {maxFiles, uploadMegabytes} from '../http/body-limits.ts'
-import {type NumberedConditions, numberConditions, type VisibilityCondition} from './conditions.ts'
+import {maxFilesPerForm, uploadMegabytes} from '../http/body-limits.ts'
+import {assignVisibilityConditionNumbers, type NumberedConditions, type VisibilityCondition} from './conditions.ts'
 
 type FieldKind =
   | 'text'
@@ -142,7 +142,7 @@ function buildFileLimits({kind, limits}: FieldDefinition, t: Translate) {
     isAttachment: !limits,
     mostBytes: megabytes * 1024 * 1024,
     binaryBytes: limits?.binaryMb ? limits.binaryMb * 1024 * 1024 : null,
-    mostFiles: maxFiles,
+    mostFiles: maxFilesPerForm,
     tooLarge: t('refusal.tooLarge', {megabytes}),
     binaryTooLarge: limits?.binaryMb ? t('sheet.binaryTooLarge', {mb: limits.binaryMb}) : null,
   }
@@ -236,7 +236,7 @@ export function formModel(
   t: Translate,
 ) {
   const problems = found.map((problem) => rewordChoiceError(problem, fields))
-  const conditions = numberConditions(fields)
+  const conditions = assignVisibilityConditionNumbers(fields)
   const list = fields.map((field) =>
     fieldModel(
       field,

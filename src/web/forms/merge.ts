@@ -1,6 +1,6 @@
 // Merges what a person typed into an outdated page with what somebody else has saved since that page was drawn.
 import type {RequestState} from '../http/context.ts'
-import {type Baseline, isSameValue} from './baseline.ts'
+import {type FormBaseline, isSameValue} from './baseline.ts'
 import type {FieldDefinition, FormValues} from './form.ts'
 
 export type FormMergeResult = {
@@ -41,8 +41,8 @@ const isInNumberedRow = ({rowKey}: FieldDefinition): boolean => /^\d{1,4}$/.test
  * Merges the submitted values with the currently stored ones, using the baseline as the common original. Returns null
  * if a hidden value has changed, since the visible fields may then refer to something else.
  */
-export function mergeChanges(
-  baseline: Baseline,
+export function mergeConcurrentFormEdits(
+  baseline: FormBaseline,
   form: CurrentForm,
   sent: RequestState['body'],
 ): FormMergeResult | null {

@@ -8,9 +8,9 @@ export const maxTextBodyBytes = 1024 * 1024
 export const uploadMegabytes = 64
 
 /** The maximum number of files in one form. */
-export const maxFiles = 20
+export const maxFilesPerForm = 20
 
-export const tooLargeRefusal = (megabytes: number) =>
+export const buildTooLargeRefusal = (megabytes: number) =>
   new Refusal('too-large', {key: 'refusal.tooLarge', values: {megabytes}})
 
 /** Adds a value to a field. It appends in place, because a body can hold half a million values. */

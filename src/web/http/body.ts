@@ -2,7 +2,7 @@
 import {parse} from 'node:querystring'
 import type {Context, Middleware, ParameterizedContext} from 'koa'
 import {Refusal, releaseBuffer} from '#lib'
-import {appendFieldValue, maxTextBodyBytes, tooLargeRefusal} from './body-limits.ts'
+import {appendFieldValue, buildTooLargeRefusal, maxTextBodyBytes} from './body-limits.ts'
 import type {RequestState} from './context.ts'
 
 type Limits = {fileMegabytes: number}
@@ -45,7 +45,7 @@ async function readText(ctx: Context): Promise<string> {
   try {
     for await (const chunk of ctx.req.iterator({destroyOnReturn: false}) as AsyncIterable<Buffer>) {
       size += chunk.length
-      if (size > maxTextBodyBytes) throw tooLargeRefusal(1)
+      if (size > maxTextBodyBytes) throw buildTooLargeRefusal(1)
       chunks.push(chunk)
     }
   } catch (error) {

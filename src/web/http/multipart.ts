@@ -2,7 +2,7 @@
 import {Busboy} from '@fastify/busboy'
 import type {Context} from 'koa'
 import {type Problem, Refusal} from '#lib'
-import {appendFieldValue, maxFiles, maxTextBodyBytes, tooLargeRefusal} from './body-limits.ts'
+import {appendFieldValue, buildTooLargeRefusal, maxFilesPerForm, maxTextBodyBytes} from './body-limits.ts'
 import type {RequestState, Upload} from './context.ts'
 
 /**
@@ -20,7 +20,7 @@ const formatFileNames = (files: readonly UploadName[]) =>
     .join(', ')
 
 function tooManyFilesRefusal(beyond: readonly UploadName[]): Refusal {
-  const message = {key: 'refusal.tooManyFiles', values: {most: maxFiles, names: formatFileNames(beyond)}}
+  const message = {key: 'refusal.tooManyFiles', values: {most: maxFilesPerForm, names: formatFileNames(beyond)}}
   return new Refusal('too-large', message, [{field: beyond[0]?.field ?? '', message}])
 }
 
@@ -32,7 +32,7 @@ function oversizedFilesRefusal(large: readonly UploadName[], megabytes: number):
   const problems = [...Map.groupBy(large, ({field}) => field)].map(
     ([field, files]): Problem => ({field, message: {key: 'file.overLimit', values: {name: formatFileNames(files)}}}),
   )
-  return new Refusal('too-large', tooLargeRefusal(megabytes).reason, problems)
+  return new Refusal('too-large', buildTooLargeRefusal(megabytes).reason, problems)
 }
 
 /**
@@ -60,13 +60,14 @@ export function readMultipart(
     if (ctx.req.destroyed) return broken()
     ctx.req.once('close', () => ctx.req.readableEnded || broken())
     // A form may have several files, so reject by Content-Length only if it exceeds their combined limit.
-    if (ctx.request.length > (maxFiles + 1) * megabytes * 1024 * 1024) return stop(tooLargeRefusal(megabytes))
+    if (ctx.request.length > (maxFilesPerForm + 1) * megabytes * 1024 * 1024)
+      return stop(buildTooLargeRefusal(megabytes))
     parser.on('field', (name, value, _nameCut, valueCut) =>
-      valueCut ? stop(tooLargeRefusal(1)) : appendFieldValue(fields, name, value),
+      valueCut ? stop(buildTooLargeRefusal(1)) : appendFieldValue(fields, name, value),
     )
     parser.on('file', (field, stream, name) => {
       stream.on('error', broken)
-      if (name && ++files > maxFiles) {
+      if (name && ++files > maxFilesPerForm) {
         beyond.push({field, name})
         stream.resume()
         return

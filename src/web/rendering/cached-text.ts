@@ -7,7 +7,7 @@ import {join} from 'node:path'
  * Caches a text that is slow to make, for the next start, in Node's compile cache folder. It is made anew when its
  * `sources` have changed, or the module that makes it (`import.meta.url`).
  */
-export function cachedText(name: string, module: string, sources: readonly string[], make: () => string): string {
+export function cacheTextOnDisk(name: string, module: string, sources: readonly string[], make: () => string): string {
   const folder = getCompileCacheDir()
   if (!folder) return make()
   const key = hash('sha256', [readFileSync(new URL(module), 'utf8'), ...sources].join('\0'))

@@ -26,7 +26,7 @@ const piece = new RegExp(
 )
 
 /** Passes each value that is shown, and each message with values, through the helper `inEnglish`. */
-export function englishView(path: string, source: string): string {
+export function addTermTranslationToTemplate(path: string, source: string): string {
   if (untranslatedViews.test(path)) return source
   return source.replace(partTitle, '(inEnglish $&)').replace(piece, (unchanged, _tag, value, message) => {
     if (value) return `{{inEnglish ${value}}}`

@@ -1,17 +1,17 @@
 // The Handlebars runtime and compiler. The compiler is loaded only for a template that is not yet in the disk cache.
 import {createRequire} from 'node:module'
 import type Handlebars from 'handlebars'
-import {cachedText} from './cached-text.ts'
+import {cacheTextOnDisk} from './cached-text.ts'
 
 const require = createRequire(import.meta.url)
 
 export const handlebarsRuntime = require('handlebars/runtime') as typeof Handlebars
 
 /** Built-in helpers that our templates may not use. */
-export const refusedHelpers = ['with', 'lookup', 'log', 'helperMissing', 'blockHelperMissing']
+export const forbiddenHandlebarsHelpers = ['with', 'lookup', 'log', 'helperMissing', 'blockHelperMissing']
 
 function compile(source: string, helpers: readonly string[]): string {
-  const known = [...refusedHelpers.map((name) => [name, false]), ...helpers.map((name) => [name, true])]
+  const known = [...forbiddenHandlebarsHelpers.map((name) => [name, false]), ...helpers.map((name) => [name, true])]
   const options = {
     strict: true,
     assumeObjects: true,
@@ -29,7 +29,7 @@ function compile(source: string, helpers: readonly string[]): string {
  * the cache.
  */
 export function loadCompiledTemplate(name: string, source: string, helpers: readonly string[]): TemplateSpecification {
-  const code = cachedText(name, import.meta.url, [source, handlebarsRuntime.VERSION, ...helpers], () =>
+  const code = cacheTextOnDisk(name, import.meta.url, [source, handlebarsRuntime.VERSION, ...helpers], () =>
     compile(source, helpers),
   )
   return new Function(`return ${code}`)()

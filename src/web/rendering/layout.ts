@@ -5,7 +5,7 @@ import {hasClockLeapt} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {consumeSavedMarker, takeFlash} from './flash.ts'
 import {buildNavigation, listNavEntries} from './navigation.ts'
-import {tourBar} from './tour.ts'
+import {buildDemoTourBar} from './tour.ts'
 
 export function layoutModel(ctx: Ctx, deps: Deps) {
   const {lang, account, caller, navCounts, emptyInboxes, nextTask} = ctx.state
@@ -28,7 +28,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     nav: account
       ? buildNavigation(listNavEntries(deps, caller), navPath, navCounts, caller.actor, lang, emptyInboxes)
       : [],
-    tour: deps.config.demo ? tourBar(ctx, deps) : null,
+    tour: deps.config.demo ? buildDemoTourBar(ctx, deps) : null,
     user: account
       ? {
           name: account.name,

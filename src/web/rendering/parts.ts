@@ -171,7 +171,7 @@ function recordTab(this: unknown, label: string | undefined, {fn, hash}: HelperO
 }
 
 /** Returns the block helpers, keyed by their names in templates. `render` renders a template from `views/parts`. */
-export const pageParts = (render: RenderPart) => ({
+export const createPageBlockHelpers = (render: RenderPart) => ({
   table,
   column,
   rowAttributes: tableBlock('rowAttributes'),

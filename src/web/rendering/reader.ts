@@ -7,9 +7,9 @@ import {translatorFor} from './page.ts'
 export type PageReader = {ability: Ability; lang: Lang; today: Day; t: Translate}
 
 /** A `PageReader` with the actor, for pages that treat the user's own records differently. */
-export type PersonalReader = PageReader & {actor: Actor}
+export type PageReaderWithActor = PageReader & {actor: Actor}
 
-export const getPageReader = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PersonalReader => ({
+export const getPageReader = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PageReaderWithActor => ({
   actor: ctx.state.caller.actor,
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,

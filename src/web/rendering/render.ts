@@ -5,9 +5,9 @@ import {langs, translator} from '#core'
 import {once} from '#lib'
 import type {Lang} from '#thai'
 import {composeTemplate} from './compose.ts'
-import {englishView} from './english-view.ts'
-import {handlebarsRuntime, loadCompiledTemplate, refusedHelpers} from './handlebars.ts'
-import {pageParts} from './parts.ts'
+import {addTermTranslationToTemplate} from './english-view.ts'
+import {forbiddenHandlebarsHelpers, handlebarsRuntime, loadCompiledTemplate} from './handlebars.ts'
+import {createPageBlockHelpers} from './parts.ts'
 import {readViews, viewsFolder} from './read-views.ts'
 import {createTemplateHelpers, requireTemplateValue} from './view-labels.ts'
 
@@ -31,8 +31,11 @@ const runtimeOptions = {allowProtoPropertiesByDefault: true}
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
 function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
   const handlebars = handlebarsRuntime.create()
-  const helpers = {...createTemplateHelpers(lang), ...pageParts((path, model) => handlebars.partials[path](model))}
-  for (const name of refusedHelpers) handlebars.unregisterHelper(name)
+  const helpers = {
+    ...createTemplateHelpers(lang),
+    ...createPageBlockHelpers((path, model) => handlebars.partials[path](model)),
+  }
+  for (const name of forbiddenHandlebarsHelpers) handlebars.unregisterHelper(name)
   handlebars.registerHelper(helpers)
   const t = translator(lang)
   const templates = new Map<string, Handlebars.TemplateDelegate>()
@@ -53,7 +56,8 @@ function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<s
 /** Reads every template once. Each is compiled for a language when it is first shown in it. */
 export function createRenderer(viewsDir: string = viewsFolder): Render {
   const sources = readViews(viewsDir)
-  const english = () => new Map([...sources].map(([path, source]) => [path, englishView(path, source)]))
+  const english = () =>
+    new Map([...sources].map(([path, source]) => [path, addTermTranslationToTemplate(path, source)]))
   const byLang = new Map(
     langs.map((lang) => [lang, once(() => buildTemplates(lang, lang === 'en' ? english() : sources))]),
   )

@@ -1,7 +1,7 @@
 // The stylesheet of all pages: Sarabun, the part of Tabler that our views use, and our own rules.
 import {readFileSync} from 'node:fs'
 import {readText} from '#lib'
-import {cachedText} from './cached-text.ts'
+import {cacheTextOnDisk} from './cached-text.ts'
 
 const tabler = new URL(import.meta.resolve('@tabler/core/dist/css/tabler.min.css'))
 
@@ -148,7 +148,7 @@ export function buildStylesheet(pages: readonly string[], ownDir: URL, urlOf: (n
   )
   const css = readFileSync(tabler, 'utf8')
   const make = () => removeUnusedCss(css.replace(comments, ''), collectWords(pages))
-  const theirs = cachedText('tabler.css', import.meta.url, [css, ...pages], make)
+  const theirs = cacheTextOnDisk('tabler.css', import.meta.url, [css, ...pages], make)
   const ours = ownStylesheets.map((name) => compact(readText(new URL(`${name}.css`, ownDir))))
   return [...faces, theirs, ...ours].join('')
 }

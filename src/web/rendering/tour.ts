@@ -31,7 +31,7 @@ export function setTourStep(ctx: Ctx, at: {account: string; step: number} | null
   ctx.cookies.set(tourCookie, value, {httpOnly: true, sameSite: 'lax', path: '/'})
 }
 
-export function tourBar(ctx: Ctx, deps: Deps) {
+export function buildDemoTourBar(ctx: Ctx, deps: Deps) {
   const [sessionId, account, place] = readCookie(ctx, tourCookie)?.split('.') ?? []
   const tour = listTours(deps).find((each) => each.account === account)
   const step = Number(place)

@@ -8,13 +8,13 @@ import {
   formatInstant,
   formatNumber,
   type Lang,
-  pastedBlocks,
-  typedBlocks,
-  withoutPrivateUse,
+  parseBlocksIfTextHasTabs,
+  parseTextIntoBlocks,
+  replacePrivateUseCharacters,
 } from '#thai'
 import {assetUrl} from './assets.ts'
 import {handlebarsRuntime} from './handlebars.ts'
-import {yearChoice} from './year-choice.ts'
+import {buildYearSelector} from './year-choice.ts'
 
 /**
  * Returns `value` if it is defined.
@@ -86,8 +86,9 @@ export function createTemplateHelpers(lang: Lang) {
     baht: formatHelper<number>('baht', (satang) => formatBaht(satang)),
     number: formatHelper<number>('number', formatNumber),
     typedBlocks: (text: string | null | undefined) =>
-      typedBlocks(withoutPrivateUse(requireTemplateValue(text, 'typedBlocks') ?? '')),
-    pastedBlocks: (text: string | null | undefined) => pastedBlocks(requireTemplateValue(text, 'pastedBlocks') ?? ''),
+      parseTextIntoBlocks(replacePrivateUseCharacters(requireTemplateValue(text, 'typedBlocks') ?? '')),
+    pastedBlocks: (text: string | null | undefined) =>
+      parseBlocksIfTextHasTabs(requireTemplateValue(text, 'pastedBlocks') ?? ''),
     /**
      * Escapes text and converts its line breaks to `<br>`, for parts of a document that would otherwise join the lines.
      */
@@ -123,8 +124,8 @@ export function createTemplateHelpers(lang: Lang) {
      * Builds the year selector. If the template passes no year, the second argument is Handlebars' options object and
      * is ignored.
      */
-    yearChoice: (links: Parameters<typeof yearChoice>[0] | undefined, year: unknown) =>
-      yearChoice(requireTemplateValue(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
+    yearChoice: (links: Parameters<typeof buildYearSelector>[0] | undefined, year: unknown) =>
+      buildYearSelector(requireTemplateValue(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
     /** Filters the panels that belong to a tab or, if `tab` is null, those that have no tab. */
     ofTab: (panels: {tab?: string}[], tab: string | null) => panels.filter((panel) => (panel.tab ?? null) === tab),
     /**

@@ -12,7 +12,7 @@ const getLinkYear = ({year, label = ''}: YearLink): number => year ?? Number(/\d
  * Builds the view model of the year selector, whose arrows lead to the nearest available years. `shown` is the page's
  * year, used if no link is marked as current.
  */
-export function yearChoice(links: readonly YearLink[], shown?: number) {
+export function buildYearSelector(links: readonly YearLink[], shown?: number) {
   const all = links
     .map((link) => {
       const year = getLinkYear(link)

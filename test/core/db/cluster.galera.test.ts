@@ -7,7 +7,7 @@ import {createConnection} from 'mysql2/promise'
 import {type Deps, isDatabaseUnavailable, lockRow, openDatabase, readSchemaLines, type Tx, transact} from '#core'
 import {newId} from '#lib'
 import {claimNextJob, scheduleJob} from '#services/jobs/job.store.ts'
-import {findLockTouchColumn} from '../../../src/core/db/mysql/cluster.ts'
+import {findColumnForDummyUpdate} from '../../../src/core/db/mysql/cluster.ts'
 import {
   type DatabaseHost,
   type DatabaseServers,
@@ -20,13 +20,13 @@ import {depsWithDatabase} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {type Cluster, galeraCluster, hasGalera} from '../../support/servers/galera.ts'
+import {type Cluster, hasGalera, startGaleraCluster} from '../../support/servers/galera.ts'
 
 const test = (hasGalera ? onceOf(anyTest) : anyTest.serial.skip) as TestFn
 
 /** The Galera cluster that all tests share. The last test stops it. */
 let started: Promise<Cluster> | undefined
-const theCluster = () => (started ??= galeraCluster())
+const theCluster = () => (started ??= startGaleraCluster())
 
 function programOn(t: ExecutionContext, url: string): Deps {
   const db = openDatabase(url)
@@ -145,7 +145,7 @@ test('a row lock never writes to an append-only table, and throws if the query u
   const {url, nodes} = await theCluster()
   const triggers = await nodes[0].query("show triggers from office where event = 'UPDATE'")
   t.not(triggers.length, 0)
-  t.deepEqual(triggers.map(({Table}) => String(Table)).filter(findLockTouchColumn), [])
+  t.deepEqual(triggers.map(({Table}) => String(Table)).filter(findColumnForDummyUpdate), [])
   const deps = programOn(t, url(0))
   await person(deps)
   const aliased = save(deps, ({db}) => lockRow(db, db.selectFrom('account as a').select('id')).execute())

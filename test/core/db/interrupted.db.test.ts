@@ -12,8 +12,8 @@ import {emptyDatabaseUrl} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {withInterruptedMigration} from '../../support/interruption.ts'
 import {slow} from '../../support/marks.ts'
-import {releasedDatabase} from '../../support/released.ts'
-import {lastMigrations, releasedFormats} from '../../support/released-formats.ts'
+import {openReleasedDatabase} from '../../support/released.ts'
+import {lastMigrationByFormat, releasedFormats} from '../../support/released-formats.ts'
 
 const pendingBefore = async (db: Deps['db'], end: string) => (await pendingMigrations(db)).filter((name) => name < end)
 
@@ -30,7 +30,7 @@ async function empty(t: ExecutionContext) {
  * twice.
  */
 async function secondFormat(t: ExecutionContext, id: string) {
-  const db = await releasedDatabase(t, 2)
+  const db = await openReleasedDatabase(t, 2)
   const note = await db
     .selectFrom('officialEntry')
     .selectAll()
@@ -53,10 +53,10 @@ slow(test.serial)('every migration gives the same result when it is interrupted 
   // Each migration runs on the data of the last release before it.
   const databases = [
     () => empty(t),
-    ...releasedFormats.map((format) => () => (format === 2 ? secondFormat(t, id) : releasedDatabase(t, format))),
+    ...releasedFormats.map((format) => () => (format === 2 ? secondFormat(t, id) : openReleasedDatabase(t, format))),
   ]
   for (const [index, open] of databases.entries()) {
-    const last = Object.values(lastMigrations)[index] ?? '9999'
+    const last = Object.values(lastMigrationByFormat)[index] ?? '9999'
     const calm = await open()
     const db = await open()
     const names = (await pendingMigrations(calm)).filter((name) => name.slice(0, 4) <= last)
@@ -71,7 +71,7 @@ slow(test.serial)('every migration gives the same result when it is interrupted 
 slow(test.serial)(
   'a database left halfway through migration 0133 can be upgraded, and so can its backup',
   async (t) => {
-    const db = await releasedDatabase(t, 2)
+    const db = await openReleasedDatabase(t, 2)
     await migrate(db, await pendingBefore(db, '0133'))
     await meetingPack(db.withoutPlugins())
     const deps = depsWithDatabase(db)

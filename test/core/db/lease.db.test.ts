@@ -21,11 +21,14 @@ async function leasedToAnother(t: ExecutionContext) {
   return {db, other, end}
 }
 
-slow(test.serial)('the migration lock is free immediately after the process that holds it is stopped with Ctrl+C', async (t) => {
-  const {db, end} = await leasedToAnother(t)
-  await end('SIGINT')
-  await withMigrationLease(db, async () => t.pass(), {onWait: () => t.fail()})
-})
+slow(test.serial)(
+  'the migration lock is free immediately after the process that holds it is stopped with Ctrl+C',
+  async (t) => {
+    const {db, end} = await leasedToAnother(t)
+    await end('SIGINT')
+    await withMigrationLease(db, async () => t.pass(), {onWait: () => t.fail()})
+  },
+)
 
 slow(onceOf(test))(
   'a process that needs the migration lock reports that it is waiting, and proceeds once the process holding the lock is killed',

@@ -9,7 +9,7 @@ import {person} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
-import {withoutReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/replay.ts'
 
 /** Simulates another process by opening the same SQLite file and leaving a write transaction open. */
 async function writerBeside({db}: Deps): Promise<DatabaseSync> {
@@ -24,7 +24,7 @@ onceOf(test)(
   async (t) => {
     t.timeout(30_000)
     const deps = await testDeps(t)
-    withoutReplay(deps)
+    disablePermissionReplay(deps)
     const {id, units} = await insertExampleUnits(deps)
     const nobody = await serve(t, deps)
     const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
@@ -58,7 +58,7 @@ onceOf(test)(
 onceOf(test)('a write queued behind a long transaction of the same process times out with 503', async (t) => {
   t.timeout(30_000)
   const deps = await testDeps(t)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const {units} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
   const hr = (await serve(t, deps)).as(cookie)

@@ -103,11 +103,14 @@ test('the migration lease is renewed during a long step', async (t) => {
   t.is(await until(), undefined)
 })
 
-onServer(test)('a second process takes over an expired migration lease, and the process that held it stops migrating', async (t) => {
-  const db = await empty(t)
-  await withMigrationLease(db, async (renew) => {
-    await sql`update migration_lease set until = '2000-01-01'`.execute(db)
-    await withMigrationLease(db, () => t.throwsAsync(runMigrations(db, renew), {message: /taken over/}))
-  })
-  t.deepEqual(await listAppliedMigrations(db), [])
-})
+onServer(test)(
+  'a second process takes over an expired migration lease, and the process that held it stops migrating',
+  async (t) => {
+    const db = await empty(t)
+    await withMigrationLease(db, async (renew) => {
+      await sql`update migration_lease set until = '2000-01-01'`.execute(db)
+      await withMigrationLease(db, () => t.throwsAsync(runMigrations(db, renew), {message: /taken over/}))
+    })
+    t.deepEqual(await listAppliedMigrations(db), [])
+  },
+)

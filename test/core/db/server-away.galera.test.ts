@@ -7,7 +7,11 @@ import anyTest, {type TestFn} from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
 import {findInstalledProgram} from '../../support/installed.ts'
-import {type PrivateServer, privateServer, singleNodeClusterOptions} from '../../support/servers/mariadb.ts'
+import {
+  singleNodeClusterOptions,
+  startTestDatabaseServer,
+  type TestDatabaseServer,
+} from '../../support/servers/mariadb.ts'
 
 const test = (findInstalledProgram('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn
 
@@ -15,8 +19,8 @@ const test = (findInstalledProgram('mariadbd') ? anyTest.serial : anyTest.serial
 async function databaseServer(
   stopLater: (stop: () => Promise<void>) => void,
   more: readonly string[] = [],
-): Promise<PrivateServer> {
-  const server = await privateServer(more)
+): Promise<TestDatabaseServer> {
+  const server = await startTestDatabaseServer(more)
   stopLater(server.stop)
   const admin = openDatabase(`${server.address}/mysql`)
   await sql`create database office character set utf8mb4 collate utf8mb4_bin`.execute(admin)

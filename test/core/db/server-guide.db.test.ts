@@ -7,12 +7,12 @@ import {runHealthChecks} from '#services/health'
 import {sealTrail} from '#services/seals'
 import {depsWithDatabase} from '../../support/app.ts'
 import {freshDatabase, onServer} from '../../support/database.ts'
-import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
+import {isMysqlTestRun, startTestDatabaseServer} from '../../support/servers/mariadb.ts'
 
 onServer(test)(
   'with the database users and grants from the installation guide, Mukda works and the audit trail is protected',
   async (t) => {
-    const server = await privateServer(['--log-bin'])
+    const server = await startTestDatabaseServer(['--log-bin'])
     t.teardown(server.stop)
     const open = (login: string, name: string) => {
       const db = openDatabase(`mysql://${login}@127.0.0.1:${server.port}/${name}`)
@@ -24,7 +24,7 @@ onServer(test)(
     for (const statement of typed.split(';')) await sql.raw(statement).execute(root)
     const owner = open('mukda_owner:PASSWORD1', 'mukda')
     await t.throwsAsync(migrate(owner), {message: /1419.*log_bin_trust_function_creators/})
-    await sql.raw(`set ${isMysqlPass ? 'persist' : 'global'} log_bin_trust_function_creators = 1`).execute(root)
+    await sql.raw(`set ${isMysqlTestRun ? 'persist' : 'global'} log_bin_trust_function_creators = 1`).execute(root)
     await migrate(owner)
     const {rows} = await sql.raw<object>(readText('docs/mariadb-grants.sql')).execute(root)
     for (const grant of rows.flatMap(Object.values)) await sql.raw(grant).execute(root)
@@ -37,7 +37,7 @@ onServer(test)(
       await t.throwsAsync(change.execute(owner), {message: /append-only/})
     }
     const check = async (wanted: string) => (await runHealthChecks(deps, 'en')).find(({name}) => name === wanted)
-    t.regex((await check('database'))?.message ?? '', isMysqlPass ? /MySQL \d/ : /MariaDB \d/)
+    t.regex((await check('database'))?.message ?? '', isMysqlTestRun ? /MySQL \d/ : /MariaDB \d/)
     const drop = sql`drop trigger event_no_delete`
     await t.throwsAsync(drop.execute(deps.db), {message: /denied/})
     t.like(await check('guard'), {ok: true})

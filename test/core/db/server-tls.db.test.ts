@@ -7,7 +7,7 @@ import {openDatabase} from '#core'
 import {onServer} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {createTestCertificate} from '../../support/servers/certificate.ts'
-import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
+import {isMysqlTestRun, startTestDatabaseServer} from '../../support/servers/mariadb.ts'
 
 async function cipherOf(url: string): Promise<string> {
   const db = openDatabase(url).withoutPlugins()
@@ -30,7 +30,7 @@ onServer(test)(
     }
     const ca = `ssl-ca=${file('ca.pem', authority.cert)}`
     const settings = [ca, ...issue('server', '127.0.0.1'), 'require-secure-transport=ON']
-    const server = await privateServer(settings.map((setting) => `--${setting}`))
+    const server = await startTestDatabaseServer(settings.map((setting) => `--${setting}`))
     t.teardown(server.stop)
     const admin = openDatabase(`${server.address}/mysql?socketPath=${server.socket}`)
     t.teardown(() => admin.destroy())
@@ -50,7 +50,7 @@ onServer(test)(
     await refuses('localhost', ca, /does not match/)
 
     issue('server', 'localhost')
-    await sql.raw(isMysqlPass ? 'alter instance reload tls' : 'flush ssl').execute(admin)
+    await sql.raw(isMysqlTestRun ? 'alter instance reload tls' : 'flush ssl').execute(admin)
     await accepts('localhost', ca)
     await refuses('127.0.0.1', ca, /does not match/)
 

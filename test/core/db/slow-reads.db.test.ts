@@ -58,16 +58,22 @@ onceOf(test)(
   },
 )
 
-onceOf(test)('an unfamiliar GROUP BY query runs synchronously at first, but in the background once any query on the database has been slow', async (t) => {
-  const db = await freshDatabase(t)
-  await add(db)
-  async function endsAtOnce(column: 'at' | 'location') {
-    const grouped = db.selectFrom('submission').select(column).groupBy(column).execute()
-    const first = await Promise.race([grouped.then(() => 'query'), new Promise((resolve) => process.nextTick(resolve))])
-    await grouped
-    return first === 'query'
-  }
-  t.true(await endsAtOnce('at'))
-  await afterCounting(db, {path: '$.a'})
-  t.false(await endsAtOnce('location'))
-})
+onceOf(test)(
+  'an unfamiliar GROUP BY query runs synchronously at first, but in the background once any query on the database has been slow',
+  async (t) => {
+    const db = await freshDatabase(t)
+    await add(db)
+    async function endsAtOnce(column: 'at' | 'location') {
+      const grouped = db.selectFrom('submission').select(column).groupBy(column).execute()
+      const first = await Promise.race([
+        grouped.then(() => 'query'),
+        new Promise((resolve) => process.nextTick(resolve)),
+      ])
+      await grouped
+      return first === 'query'
+    }
+    t.true(await endsAtOnce('at'))
+    await afterCounting(db, {path: '$.a'})
+    t.false(await endsAtOnce('location'))
+  },
+)

@@ -4,11 +4,11 @@ import test from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
 import {createSharedReadTransaction} from '#core/db/sqlite/shared-view.ts'
-import {statementCache} from '#core/db/sqlite/statements.ts'
+import {createStatementCache} from '#core/db/sqlite/statements.ts'
 import {tempFolder} from '../../support/folder.ts'
 
 test('when the statement cache is full, the least recently used statements are closed', (t) => {
-  const statement = statementCache(new DatabaseSync(':memory:'), 20)
+  const statement = createStatementCache(new DatabaseSync(':memory:'), 20)
   const first = statement('select 1')
   const second = statement('select 2')
   statement('select 3')

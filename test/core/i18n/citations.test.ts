@@ -1,12 +1,12 @@
 import {globSync, readFileSync} from 'node:fs'
 import test from 'ava'
 import {translateCitation} from '#core'
-import {shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
+import {getBuiltInLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
 
 const act = 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
 
 test('every citation supplied with Mukda has an English translation, including its clause', (t) => {
-  const citations = [...shippedLegalFacts().values()].map(({instruments, clause}) =>
+  const citations = [...getBuiltInLegalFacts().values()].map(({instruments, clause}) =>
     instruments.length > 0 ? `${instruments.join(' และ')} ${clause ?? ''}` : '',
   )
   for (const file of globSync('rules/**/*.json'))

@@ -101,15 +101,18 @@ quick(test)('a condition operator without an exact SQL equivalent throws', (t) =
   t.throws(() => visible(ability, 'read', 'Thing', 'thing'), {message: /no operator \$regex/})
 })
 
-quick(test)('allow rules are split into separate field conditions that can each use a database index, unless a forbid rule exists', (t) => {
-  const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
-  const own = {inverted: false, condition: {id: 'x'}}
-  t.deepEqual(listPermissionBranches(abilityOf([units, own]), 'read', 'Thing'), [
-    {field: 'id', values: ['x']},
-    {field: 'unitId', values: ['a', 'b']},
-  ])
-  t.is(listPermissionBranches(abilityOf([units, {...own, inverted: true}]), 'read', 'Thing'), null)
-})
+quick(test)(
+  'allow rules are split into separate field conditions that can each use a database index, unless a forbid rule exists',
+  (t) => {
+    const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
+    const own = {inverted: false, condition: {id: 'x'}}
+    t.deepEqual(listPermissionBranches(abilityOf([units, own]), 'read', 'Thing'), [
+      {field: 'id', values: ['x']},
+      {field: 'unitId', values: ['a', 'b']},
+    ])
+    t.is(listPermissionBranches(abilityOf([units, {...own, inverted: true}]), 'read', 'Thing'), null)
+  },
+)
 
 quick(test)(
   'canOnMatchingRows throws if a permission rule depends on a field that was not supplied, or is a forbid rule',

@@ -33,9 +33,12 @@ onBoth(test)(
   },
 )
 
-onBoth(test)('the cached check for whether a user has any matching rows always returns true once the table exceeds 1,000 rows', async (t) => {
-  const {db} = await testDeps(t)
-  const rows = Array.from({length: 1001}, () => rowOf('a'))
-  await db.transaction().execute((writer) => insertMany(writer, 'checkPending', rows))
-  t.true(await has(db, {subject: 'b'}, day))
-})
+onBoth(test)(
+  'the cached check for whether a user has any matching rows always returns true once the table exceeds 1,000 rows',
+  async (t) => {
+    const {db} = await testDeps(t)
+    const rows = Array.from({length: 1001}, () => rowOf('a'))
+    await db.transaction().execute((writer) => insertMany(writer, 'checkPending', rows))
+    t.true(await has(db, {subject: 'b'}, day))
+  },
+)

@@ -1,20 +1,28 @@
 // Creates disciplinary cases that produce the step documents which the example province lacks.
 import type {ExecutionContext} from 'ava'
 import type {docketOffice} from '../../support/integrity/dockets.ts'
-import {chargeInput, inquiryOffice, inquiryReportInput} from '../../support/integrity/inquiries.ts'
-import {decidingOffice, salaryDeductionInput, suspensionInput} from '../../support/services/disciplinary-decisions.ts'
-import {buildSingleReaderOffice, type SampleOffice} from './office.ts'
+import {chargeInput, inquiryReportInput, setUpDisciplinaryInquiryOffice} from '../../support/integrity/inquiries.ts'
+import {
+  salaryDeductionInput,
+  setUpDisciplinaryDecisionOffice,
+  suspensionInput,
+} from '../../support/services/disciplinary-decisions.ts'
+import {buildSingleUserSampleOffice, type SampleOffice} from './office.ts'
 
 /** Gives a test office a realistic letterhead, and assigns its case officer to the HR group. */
 async function withLetterhead({deps, head, officer, named}: Awaited<ReturnType<typeof docketOffice>>) {
-  const office = await buildSingleReaderOffice(deps, head)
+  const office = await buildSingleUserSampleOffice(deps, head)
   const posting = {unitId: named('กลุ่มงานบริหารทรัพยากรบุคคล').id, positionTitle: 'นักทรัพยากรบุคคล'}
   await deps.db.updateTable('official').set(posting).where('id', '=', officer.officialId).execute()
   return office
 }
 
 async function inquiries(t: ExecutionContext): Promise<SampleOffice> {
-  const province = await inquiryOffice(t, {chair: 'ประสิทธิ์ วงศ์คำ', lawyer: 'ธีระ แสนสุข', secretary: 'มานพ ศรีบุญเรือง'})
+  const province = await setUpDisciplinaryInquiryOffice(t, {
+    chair: 'ประสิทธิ์ วงศ์คำ',
+    lawyer: 'ธีระ แสนสุข',
+    secretary: 'มานพ ศรีบุญเรือง',
+  })
   const {caseOf, order, lawyer, colleague, turnTo} = province
   const office = await withLetterhead(province)
 
@@ -55,7 +63,7 @@ async function inquiries(t: ExecutionContext): Promise<SampleOffice> {
 }
 
 async function decisions(t: ExecutionContext): Promise<SampleOffice> {
-  const province = await decidingOffice(t)
+  const province = await setUpDisciplinaryDecisionOffice(t)
   const {begun, minor, colleague} = province
   const office = await withLetterhead(province)
 
@@ -93,7 +101,7 @@ async function decisions(t: ExecutionContext): Promise<SampleOffice> {
 }
 
 async function referralsAndGrievances(t: ExecutionContext): Promise<SampleOffice> {
-  const province = await decidingOffice(t)
+  const province = await setUpDisciplinaryDecisionOffice(t)
   const {docket, colleague} = province
   const office = await withLetterhead(province)
 
@@ -128,4 +136,4 @@ async function referralsAndGrievances(t: ExecutionContext): Promise<SampleOffice
   return office
 }
 
-export const docketOffices = [inquiries, decisions, referralsAndGrievances]
+export const disciplinarySampleOfficeBuilders = [inquiries, decisions, referralsAndGrievances]

@@ -5,13 +5,13 @@ import {demoPeople} from '#example/people.ts'
 import {type Client, serve, testDay} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
-import {withoutReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/replay.ts'
 import type {SampleCandidate} from '../candidates.ts'
 import {postFormOrThrow, type SampleOffice, submitPrefilledForm} from './office.ts'
 
 export async function openExampleOffice(t: ExecutionContext): Promise<SampleOffice> {
   const deps = await seeded(t, exampleProvince)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const clients = new Map<string, Client>()
   for (const {account} of demoPeople) clients.set(account, await signedInClient(deps, nobody, account))

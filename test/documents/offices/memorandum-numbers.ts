@@ -11,7 +11,7 @@ const proposers = [
 ] as const
 
 /** Gives a document number to the first decided request of each document type, unless the request already has one. */
-export async function numberMemoranda({deps: {db}, clientFor}: SampleOffice): Promise<void> {
+export async function assignSampleMemorandumNumbers({deps: {db}, clientFor}: SampleOffice): Promise<void> {
   const requests = await db
     .selectFrom('decision')
     .select(({fn}) => fn.min<string>('id').as('id'))

@@ -4,7 +4,7 @@ import type {TestAccountName} from '../../support/addresses.ts'
 import type {Client} from '../../support/app.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
-import {withoutReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/replay.ts'
 import type {SampleCandidate} from '../candidates.ts'
 import {applyRealisticNames} from './realistic-names.ts'
 
@@ -21,8 +21,8 @@ export type SampleFormFields = Record<string, string | string[]>
  * Wraps a fixture from `test/support` as an office in which one user reads every document. Permissions are tested
  * elsewhere.
  */
-export async function buildSingleReaderOffice(deps: Deps, reader: Client): Promise<SampleOffice> {
-  withoutReplay(deps)
+export async function buildSingleUserSampleOffice(deps: Deps, reader: Client): Promise<SampleOffice> {
+  disablePermissionReplay(deps)
   await applyRealisticNames(deps)
   return {deps, clientFor: () => reader}
 }

@@ -2,10 +2,10 @@
 import type {ExecutionContext} from 'ava'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
 import {runJobs} from '#services/jobs'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {
-  buildSingleReaderOffice,
+  buildSingleUserSampleOffice,
   postFormOrThrow,
   type SampleFormFields,
   type SampleOffice,
@@ -21,10 +21,10 @@ const firstNames = ['กิตติ', 'ชาญชัย', 'ณรงค์', 
 const surnames = ['แสงโขง', 'ภูผา', 'คำชะอี', 'ศรีมุกดา', 'ดอนตาล']
 
 export async function openOrderSamplesOffice(t: ExecutionContext): Promise<SampleOffice> {
-  const {deps, as, named, province, treasury, official, inForce} = await hrDesk(t)
+  const {deps, as, named, province, treasury, official, inForce} = await setUpPersonnelOrderOffice(t)
   const hr = await as({roles: ['hr-head'], name: 'นางสาวศิริพร ศรีลาไพร'})
   const governor = await as({roles: ['governor'], name: 'นายเกรียง เมืองมั่น'})
-  const office = await buildSingleReaderOffice(deps, hr)
+  const office = await buildSingleUserSampleOffice(deps, hr)
   const toUnitId = named('สำนักงานจังหวัดมุกดาหาร').id
   let count = 1
 

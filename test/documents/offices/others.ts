@@ -4,16 +4,16 @@ import {runJobs} from '#services/jobs'
 import {setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {testDay} from '../../support/app.ts'
-import {postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, postAccepted} from '../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../support/audit/engagement-walk.ts'
-import {engagementToSchedule} from '../../support/audit/schedule.ts'
-import {salaryAmendmentOffice} from '../../support/late-papers.ts'
+import {setUpUnscheduledEngagement} from '../../support/audit/schedule.ts'
+import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {buildSingleReaderOffice, postFormOrThrow, type SampleOffice} from './office.ts'
+import {buildSingleUserSampleOffice, postFormOrThrow, type SampleOffice} from './office.ts'
 
 async function ruleChangeRequest(t: ExecutionContext): Promise<SampleOffice> {
   const {deps, hr, save} = await setUpComplianceOffice(t)
-  const office = await buildSingleReaderOffice(deps, hr)
+  const office = await buildSingleUserSampleOffice(deps, hr)
   const draft = await save('/compliance/rules/civil-service/probation-evaluated/end', {
     fromDay: '1/1/2570',
     reason: 'มีหลักเกณฑ์ฉบับใหม่ใช้แทน',
@@ -26,10 +26,10 @@ async function ruleChangeRequest(t: ExecutionContext): Promise<SampleOffice> {
 async function findingAmendmentRequest(t: ExecutionContext): Promise<SampleOffice> {
   const audit = await setUpFindingResponses(t)
   const {deps, chief, governor} = audit
-  const office = await buildSingleReaderOffice(deps, chief.client)
+  const office = await buildSingleUserSampleOffice(deps, chief.client)
   const id = await audit.issued()
   await audit.answers(id)
-  await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, acknowledgeDecisionInput)
   await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
     route: 'governor',
     note: '',
@@ -38,8 +38,8 @@ async function findingAmendmentRequest(t: ExecutionContext): Promise<SampleOffic
 }
 
 async function newAuditDaysLetter(t: ExecutionContext): Promise<SampleOffice> {
-  const {deps, chief, head, place, engagement, id: unitId} = await engagementToSchedule(t)
-  const office = await buildSingleReaderOffice(deps, chief.client)
+  const {deps, chief, head, place, engagement, id: unitId} = await setUpUnscheduledEngagement(t)
+  const office = await buildSingleUserSampleOffice(deps, chief.client)
   await insertTestOfficial(deps, unitId('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
   await place(head, {fromDay: '1/11/2570', toDay: '5/11/2570', personDays: '5'})
   await submitLinkedForm(t, chief, `${engagement}/plan`, {scope: 'ปีงบประมาณ พ.ศ. 2570'})
@@ -52,12 +52,17 @@ async function newAuditDaysLetter(t: ExecutionContext): Promise<SampleOffice> {
 }
 
 async function specialPayOrder(t: ExecutionContext): Promise<SampleOffice> {
-  const {deps, hr, draft, save, signOnPaper} = await salaryAmendmentOffice(t)
-  const office = await buildSingleReaderOffice(deps, hr)
+  const {deps, hr, draft, save, signOnPaper} = await setUpSalaryAmendmentOffice(t)
+  const office = await buildSingleUserSampleOffice(deps, hr)
   const {order, special} = await draft('04')
   await signOnPaper(await save(`${order}/proposal`))
   for (const path of [order, special]) await save(`${path}/issue`, {together: ''})
   return office
 }
 
-export const singleDocumentOffices = [ruleChangeRequest, findingAmendmentRequest, newAuditDaysLetter, specialPayOrder]
+export const singleSampleOfficeBuilders = [
+  ruleChangeRequest,
+  findingAmendmentRequest,
+  newAuditDaysLetter,
+  specialPayOrder,
+]

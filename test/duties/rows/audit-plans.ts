@@ -1,6 +1,6 @@
 import {runComplianceCheck} from '#modules/compliance'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, scan} from '../../support/audit/audit-paper.ts'
+import {paperApprovalInput, scan} from '../../support/audit/audit-paper.ts'
 import {
   approveInput,
   idFromPath,
@@ -9,7 +9,7 @@ import {
   readPageJson,
   setUpAuditPlanning,
 } from '../../support/audit/audit-plans.ts'
-import {asChiefAuditor, engagementStartedOnPaper, treasury} from '../../support/audit/duties.ts'
+import {buildChiefAuditorContext, setUpEngagementStartedOnPaper, treasury} from '../../support/audit/duties.ts'
 import {auditMeetingInput} from '../../support/audit/programmes.ts'
 import type {RuleTestRows} from '../row.ts'
 
@@ -20,7 +20,7 @@ export const rows: RuleTestRows = {
       secondDueOn: '2028-09-30',
       async arrange(t) {
         const office = await auditOffice(t)
-        const head = asChiefAuditor(t, office)
+        const head = buildChiefAuditorContext(t, office)
         const auditors = [office.auditor.caller.actor.officialId ?? '']
         return {
           ...head,
@@ -28,7 +28,7 @@ export const rows: RuleTestRows = {
           async perform(doneOn, form) {
             const {location: plan} = await form.send()
             await postAccepted(t, office.chief, `${plan}/items`, planItemInput({agency: office.id(treasury), auditors}))
-            await head.form(`${plan}/from-paper`).send({...approvedOnPaper, doneOn}, [scan])
+            await head.form(`${plan}/from-paper`).send({...paperApprovalInput, doneOn}, [scan])
           },
         }
       },
@@ -37,7 +37,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/annual-report-made',
       secondDueOn: '2028-12-29',
       async arrange(t) {
-        const head = asChiefAuditor(t, await auditOffice(t))
+        const head = buildChiefAuditorContext(t, await auditOffice(t))
         await runComplianceCheck(head.deps)
         return {
           ...head,
@@ -46,7 +46,7 @@ export const rows: RuleTestRows = {
             const draft = await form.send()
             const noted = await head
               .form('/audit/annual-reports/from-paper')
-              .send({...approvedOnPaper, year: '2570', doneOn}, [scan])
+              .send({...paperApprovalInput, year: '2570', doneOn}, [scan])
             t.is(noted.location, draft.location)
           },
         }
@@ -60,7 +60,7 @@ export const rows: RuleTestRows = {
         await postAccepted(t, chief, '/audit/risk/reopening/2571')
         await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
         return {
-          ...asChiefAuditor(t, office),
+          ...buildChiefAuditorContext(t, office),
           dueOn: '2027-09-30',
           async perform(assessedOn, form) {
             await form.send({assessedOn})
@@ -72,9 +72,9 @@ export const rows: RuleTestRows = {
     {
       rule: 'comptroller-general/annual-plan-carried-out',
       async arrange(t) {
-        const office = await engagementStartedOnPaper(t)
+        const office = await setUpEngagementStartedOnPaper(t)
         const {chief, engagement} = office
-        const head = asChiefAuditor(t, office)
+        const head = buildChiefAuditorContext(t, office)
         await postAccepted(
           t,
           chief,
@@ -98,7 +98,7 @@ export const rows: RuleTestRows = {
           `${office.plan}/items`,
           planItemInput(office, {auditableId: idFromPath(office.road)}),
         )
-        return {...asChiefAuditor(t, office), resolve: (form) => form.send({reason: 'สตง. ตรวจในปีนี้'})}
+        return {...buildChiefAuditorContext(t, office), resolve: (form) => form.send({reason: 'สตง. ตรวจในปีนี้'})}
       },
     },
     {
@@ -119,14 +119,17 @@ export const rows: RuleTestRows = {
         })
         const request = await postAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor'})
         await postAccepted(t, governor, `${request}/signature`, approveInput)
-        return {...asChiefAuditor(t, office), resolve: (form) => form.send({longTermPlanId: idFromPath(longTerm)})}
+        return {
+          ...buildChiefAuditorContext(t, office),
+          resolve: (form) => form.send({longTermPlanId: idFromPath(longTerm)}),
+        }
       },
     },
     {
       rule: 'comptroller-general/annual-plan-approved-by-authority',
       async arrange(t) {
         const office = await setUpAuditPlanning(t)
-        const head = asChiefAuditor(t, office)
+        const head = buildChiefAuditorContext(t, office)
         const approve = async () =>
           postAccepted(t, office.governor, `${await office.propose()}/signature`, approveInput)
         await head

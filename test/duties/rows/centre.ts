@@ -1,5 +1,10 @@
 import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
-import {consumerDispute, permissionRequest, sentLetter, triagedMatter} from '../../support/damrongtham/duties.ts'
+import {
+  setUpConsumerDispute,
+  setUpPermitApplication,
+  setUpSentReferralLetter,
+  setUpTriagedPetition,
+} from '../../support/damrongtham/duties.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
 import type {RuleTestRows} from '../row.ts'
 
@@ -9,7 +14,7 @@ export const rows: RuleTestRows = {
       rule: 'prime-minister/complaint-answered-in-15-days',
       step: 'matter of the centre',
       arrange: async (t) => ({
-        ...(await triagedMatter(t)),
+        ...(await setUpTriagedPetition(t)),
         dueOn: '2027-01-19',
         perform: (onDay, form) => form.send({onDay, words: 'กำลังตรวจสอบ'}),
       }),
@@ -17,7 +22,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'interior/matter-sent-on',
       async arrange(t) {
-        const office = await triagedMatter(t)
+        const office = await setUpTriagedPetition(t)
         await (await office.sorted({receivedOn: '2027-01-15'})).proposed()
         return {
           ...office,
@@ -29,7 +34,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'interior/agency-reports-in-15-days',
       arrange: async (t) => ({
-        ...(await sentLetter(t)),
+        ...(await setUpSentReferralLetter(t)),
         dueOn: '2027-02-06',
         perform: (onDay, form) => form.send({onDay, words: 'ซ่อมแล้ว'}),
       }),
@@ -38,7 +43,7 @@ export const rows: RuleTestRows = {
       rule: 'interior/silent-agency-reminded',
       secondDueOn: '2027-03-01',
       arrange: async (t) => ({
-        ...(await sentLetter(t)),
+        ...(await setUpSentReferralLetter(t)),
         dueOn: '2027-02-14',
         perform: (onDay, form) => form.send({onDay, words: 'โทรศัพท์ถึงปลัดอำเภอ'}),
       }),
@@ -47,7 +52,7 @@ export const rows: RuleTestRows = {
       rule: 'interior/monthly-report-sent',
       secondDueOn: '2027-03-10',
       async arrange(t) {
-        const office = await triagedMatter(t)
+        const office = await setUpTriagedPetition(t)
         await setRecordsBeginDate(office.deps, 'records.centre', '2027-01-01')
         return {
           ...office,
@@ -59,7 +64,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'consumer-protection/consumer-told-four-things',
       arrange: async (t) => ({
-        ...(await consumerDispute(t)),
+        ...(await setUpConsumerDispute(t)),
         dueOn: '2027-01-04',
         perform: (noticesToldOn, form) => form.send({noticesToldOn, notices: [...consumerNotices]}),
       }),
@@ -68,7 +73,7 @@ export const rows: RuleTestRows = {
       rule: 'consumer-protection/mediation-in-90-days',
       step: 'agreement',
       arrange: async (t) => ({
-        ...(await consumerDispute(t, 'agreed')),
+        ...(await setUpConsumerDispute(t, 'agreed')),
         dueOn: '2027-04-07',
         perform: (settledOn, form) => form.send({settledOn, terms: 'คืนเงิน'}),
       }),
@@ -77,7 +82,7 @@ export const rows: RuleTestRows = {
       rule: 'consumer-protection/mediation-in-90-days',
       step: 'no agreement',
       arrange: async (t) => ({
-        ...(await consumerDispute(t, 'again')),
+        ...(await setUpConsumerDispute(t, 'again')),
         dueOn: '2027-04-07',
         perform: (unsettledKnownOn, form) => form.send({unsettledKnownOn, unsettledWhy: 'unwilling'}),
       }),
@@ -85,7 +90,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'consumer-protection/unsettled-referred-in-30-days',
       arrange: async (t) => ({
-        ...(await consumerDispute(t, 'failed')),
+        ...(await setUpConsumerDispute(t, 'failed')),
         dueOn: '2027-02-06',
         perform: (referredOn, form) => form.send({referredOn, opinion: 'ควรคืนเงิน'}),
       }),
@@ -94,7 +99,7 @@ export const rows: RuleTestRows = {
       rule: 'public-sector-development/permission-in-time',
       step: 'decision',
       async arrange(t) {
-        const office = await permissionRequest(t)
+        const office = await setUpPermitApplication(t)
         return {
           ...office,
           dueOn: '2027-01-30',
@@ -109,7 +114,7 @@ export const rows: RuleTestRows = {
       rule: 'public-sector-development/permission-in-time',
       step: 'telling',
       async arrange(t) {
-        const office = await permissionRequest(t)
+        const office = await setUpPermitApplication(t)
         await office.take('decision', {decidedOn: '2027-01-15', decision: 'granted'})
         return {
           ...office,
@@ -122,7 +127,7 @@ export const rows: RuleTestRows = {
       rule: 'public-sector-development/permission-delay-explained',
       secondDueOn: '2027-02-13',
       arrange: async (t) => ({
-        ...(await permissionRequest(t)),
+        ...(await setUpPermitApplication(t)),
         dueOn: '2027-02-06',
         perform: (explainedOn, form) => form.send({explainedOn, why: 'รอตรวจสถานที่'}),
       }),
@@ -132,7 +137,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'interior/complaint-routed',
       async arrange(t) {
-        const office = await triagedMatter(t)
+        const office = await setUpTriagedPetition(t)
         await office.matter.put({topic: 'การใช้อำนาจของเจ้าหน้าที่รัฐ', concernAskedOn: '2027-01-04'})
         return {...office, resolve: (form) => form.send({end: 'ours', words: 'เป็นเจ้าหน้าที่ของรัฐวิสาหกิจ'})}
       },
@@ -142,7 +147,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['interior/exempt-agencies-asked'],
       async prove(t) {
-        const {matter} = await triagedMatter(t)
+        const {matter} = await setUpTriagedPetition(t)
         t.like(await (await matter.proposed({outside: 'ศาลจังหวัดมุกดาหาร', asked: ''})).row(), {exempt: 1, asked: 1})
         t.like(await (await matter.proposed({asked: ''})).row(), {exempt: 0, asked: 0})
       },

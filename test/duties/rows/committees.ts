@@ -1,11 +1,11 @@
-import {emptyCommittee} from '../../support/committee/appointments.ts'
+import {setUpEmptyCommittee} from '../../support/committee/appointments.ts'
 import {committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
-import type {DeadlineRow, RuleTestRows} from '../row.ts'
+import type {DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
 import {checkAndListRuleResults} from '../scenarios.ts'
 
 type Periods = {rule: string; kind: string; meetings: number; dueOn: string; secondDueOn: string}
 
-const meetingsRow = ({rule, kind, meetings, dueOn, secondDueOn}: Periods): DeadlineRow => ({
+const meetingsRow = ({rule, kind, meetings, dueOn, secondDueOn}: Periods): DeadlineRuleTestCase => ({
   rule,
   secondDueOn,
   async arrange(t) {
@@ -29,7 +29,7 @@ export const rows: RuleTestRows = {
       rule: 'civil-service/vacancy-filled-in-30-days',
       secondDueOn: '2027-02-10',
       async arrange(t) {
-        const office = await emptyCommittee(t)
+        const office = await setUpEmptyCommittee(t)
         for (const lastDay of ['2026-12-31', '2027-01-10']) await office.end(await office.appoint('elected'), lastDay)
         return {...office, dueOn: '2027-01-31', perform: (fromDay, {href}) => office.appointAt(href, {fromDay})}
       },
@@ -38,7 +38,7 @@ export const rows: RuleTestRows = {
       rule: 'civil-service/subcommittee-renewed-in-60-days',
       secondDueOn: '2027-04-01',
       async arrange(t) {
-        const office = await emptyCommittee(t)
+        const office = await setUpEmptyCommittee(t)
         for (const toDay of ['2026-12-31', '2027-01-31']) await office.appoint('elected', {toDay})
         return {...office, dueOn: '2027-03-01', perform: (fromDay, {href}) => office.appointAt(href, {fromDay})}
       },
@@ -62,7 +62,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'civil-service/expert-fields-covered',
       async arrange(t) {
-        const office = await emptyCommittee(t)
+        const office = await setUpEmptyCommittee(t)
         await office.appoint('expert')
         return {...office, resolve: ({href}) => office.appointAt(href, {fields: ['human-resources', 'management']})}
       },
@@ -70,7 +70,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'civil-service/officials-from-different-ministries',
       async arrange(t) {
-        const office = await emptyCommittee(t)
+        const office = await setUpEmptyCommittee(t)
         await office.appoint('elected', {ministry: 'กระทรวงมหาดไทย'})
         await office.appoint('elected', {ministry: 'กระทรวงมหาดไทย'})
         return {...office, resolve: (form) => form.send({ministry: 'กระทรวงการคลัง'})}
@@ -79,7 +79,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'civil-service/subcommittee-composition',
       async arrange(t) {
-        const office = await emptyCommittee(t)
+        const office = await setUpEmptyCommittee(t)
         await postAcceptedForm(t, office.owner, `${office.path}/members`, {
           way: 'post',
           capacity: 'chair',
@@ -94,7 +94,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'civil-service/subcommittee-terms',
       async arrange(t) {
-        const office = await emptyCommittee(t)
+        const office = await setUpEmptyCommittee(t)
         await office.appoint('elected', {toDay: '2029-12-31'})
         await office.appoint('elected')
         return {...office, resolve: (form) => form.send({toDay: '2028-12-31'})}
@@ -103,7 +103,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'prime-minister/good-governance-composition',
       async arrange(t) {
-        const office = await emptyCommittee(t, 'good-governance')
+        const office = await setUpEmptyCommittee(t, 'good-governance')
         await office.appoint('chair', {inspector: 'yes'})
         await office.appoint('local-council', {localExecutive: 'yes'})
         return {...office, resolve: (form) => form.send({localExecutive: 'no'})}

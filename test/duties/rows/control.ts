@@ -1,4 +1,4 @@
-import {controlOfficeOnPaper, plannedRiskInput, riskResultInput} from '../../support/control/paper-year.ts'
+import {plannedRiskInput, riskResultInput, setUpRiskPlanForPaperSigning} from '../../support/control/paper-year.ts'
 import type {RuleTestRows} from '../row.ts'
 
 const letter = 'มห 0017/9'
@@ -9,7 +9,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/internal-control-report-in-90-days',
       secondDueOn: '2027-12-29',
       async arrange(t) {
-        const office = await controlOfficeOnPaper(t)
+        const office = await setUpRiskPlanForPaperSigning(t)
         await office.signedReport()
         return {...office, dueOn: '2026-12-29', perform: (sentOn, form) => form.send({letter, sentOn})}
       },
@@ -19,7 +19,7 @@ export const rows: RuleTestRows = {
       step: 'approval',
       secondDueOn: '2027-12-30',
       async arrange(t) {
-        const office = await controlOfficeOnPaper(t)
+        const office = await setUpRiskPlanForPaperSigning(t)
         return {
           ...office,
           dueOn: '2026-12-30',
@@ -36,7 +36,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/risk-plan-yearly',
       step: 'report',
       async arrange(t) {
-        const office = await controlOfficeOnPaper(t)
+        const office = await setUpRiskPlanForPaperSigning(t)
         await office.send(`${office.plan}/risks/new`, plannedRiskInput)
         await office.sign(office.plan, '2026-11-20')
         return {
@@ -54,7 +54,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'comptroller-general/internal-control-forms-complete',
       async arrange(t) {
-        const office = await controlOfficeOnPaper(t)
+        const office = await setUpRiskPlanForPaperSigning(t)
         await office.send(`${await office.signedReport()}/sending`, {
           letter,
           sentOn: '2026-11-25',

@@ -4,42 +4,48 @@ import {docketCorrectionReason, postDocketCorrection} from '../../support/integr
 import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {inquiryReportInput} from '../../support/integrity/inquiries.ts'
 import {
+  buildHearingSteps,
   type CaseStep,
   confessionCaseStep,
   expulsionCaseSteps,
-  hearingCaseSteps,
   inquiryAppointmentSteps,
   inquiryCommitteeInput,
   meetingCaseStep,
   minorGroundsSteps,
   objectionCaseStep,
-  paperCase,
   quashingCaseStep,
   reprimandCaseSteps,
   screeningCaseStep,
   seriousGroundsSteps,
   seriousReportStep,
+  setUpCaseSignedOnPaper,
 } from '../../support/integrity/paper-case.ts'
 import {
   appealRulingInput,
-  decidingOffice,
   offenceInput,
   reprimandInput,
   salaryDeductionInput,
+  setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../support/services/disciplinary-decisions.ts'
-import type {DeadlineRow, RuleTestRows} from '../row.ts'
+import type {DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
 
 /**
  * Builds the test case for a deadline in a disciplinary procedure. `before` lists the procedural steps that start the
  * deadline, and `acts` lists the steps that meet it. The compliance result must link to the form of the first step in
  * `acts`.
  */
-const caseRow = (rule: string, dueOn: Day, before: CaseStep[], acts: CaseStep[], step?: string): DeadlineRow => ({
+const caseRow = (
+  rule: string,
+  dueOn: Day,
+  before: CaseStep[],
+  acts: CaseStep[],
+  step?: string,
+): DeadlineRuleTestCase => ({
   rule,
   ...(step && {step}),
   async arrange(t) {
-    const {deps, owner, id, record} = await paperCase(t, before)
+    const {deps, owner, id, record} = await setUpCaseSignedOnPaper(t, before)
     return {
       deps,
       owner,
@@ -53,8 +59,8 @@ const caseRow = (rule: string, dueOn: Day, before: CaseStep[], acts: CaseStep[],
 })
 
 const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]
-const heard = [...inquiry, ...hearingCaseSteps()]
-const minorHeard = [...minorGroundsSteps, ...inquiryAppointmentSteps, ...hearingCaseSteps(reprimandInput.section)]
+const heard = [...inquiry, ...buildHearingSteps()]
+const minorHeard = [...minorGroundsSteps, ...inquiryAppointmentSteps, ...buildHearingSteps(reprimandInput.section)]
 const minorReport: CaseStep = [
   'inquiry-reported',
   {...inquiryReportInput, guilt1: 'minor', section1: reprimandInput.section},
@@ -99,7 +105,7 @@ export const rows: RuleTestRows = {
       '2026-11-09',
       inquiry,
       [
-        ...hearingCaseSteps().with(0, ['meeting', {...meetingCaseStep[1], whyLate: 'ประธานติดราชการ'}]),
+        ...buildHearingSteps().with(0, ['meeting', {...meetingCaseStep[1], whyLate: 'ประธานติดราชการ'}]),
         seriousReportStep,
       ],
       'first meeting',
@@ -161,7 +167,7 @@ export const rows: RuleTestRows = {
       rule: 'civil-service/objection-decided',
       isRecordableLate: true,
       async arrange(t) {
-        const {deps, owner, submit} = await paperCase(t, [...inquiry, objectionCaseStep])
+        const {deps, owner, submit} = await setUpCaseSignedOnPaper(t, [...inquiry, objectionCaseStep])
         const dueOn = '2026-11-17'
         return {
           deps,
@@ -199,7 +205,7 @@ export const rows: RuleTestRows = {
     {
       rule: anonymousRule,
       async arrange(t) {
-        const {deps, owner, page} = await paperCase(t, [['added'], onEvidence], {anonymous: 1})
+        const {deps, owner, page} = await setUpCaseSignedOnPaper(t, [['added'], onEvidence], {anonymous: 1})
         await owner.postJson((await page()).steps.at(-1).withdraw, {reason: docketCorrectionReason})
         return {deps, owner, resolve: (form) => form.send({words: 'ผู้ร้องส่งรายการโอนเงินมาด้วย'})}
       },
@@ -207,7 +213,7 @@ export const rows: RuleTestRows = {
     {
       rule: compositionRule,
       async arrange(t) {
-        const {deps, owner} = await paperCase(t, [
+        const {deps, owner} = await setUpCaseSignedOnPaper(t, [
           ...seriousGroundsSteps,
           ['inquiry-ordered', {...inquiryCommitteeInput, members: '', asSigned: 'yes'}],
         ])
@@ -219,7 +225,7 @@ export const rows: RuleTestRows = {
     {
       rules: [anonymousRule],
       async prove(t) {
-        const {submit, record} = await paperCase(t, [], {anonymous: 1})
+        const {submit, record} = await setUpCaseSignedOnPaper(t, [], {anonymous: 1})
         t.is((await submit(onEvidence)).status, 422)
         await record([['added'], onEvidence])
       },
@@ -227,7 +233,7 @@ export const rows: RuleTestRows = {
     {
       rules: [compositionRule, 'civil-service/inquiry-committee'],
       async prove(t) {
-        const {send, submit, record, order, accusedIds} = await paperCase(t, seriousGroundsSteps)
+        const {send, submit, record, order, accusedIds} = await setUpCaseSignedOnPaper(t, seriousGroundsSteps)
         const tooFew = {...order, accused: accusedIds, members: '', asSigned: 'yes'}
         t.deepEqual(listInvalidFields(await send('inquiry-ordered', tooFew)), ['members', 'qualified'])
         await record([
@@ -237,13 +243,13 @@ export const rows: RuleTestRows = {
           ['meeting', {...meetingCaseStep[1], purpose: 'opinion'}],
         ])
         t.is((await submit(seriousReportStep)).status, 422)
-        await record([...hearingCaseSteps().slice(2), seriousReportStep])
+        await record([...buildHearingSteps().slice(2), seriousReportStep])
       },
     },
     {
       rules: ['civil-service/penalty-fits', 'civil-service/salary-cut-arithmetic'],
       async prove(t) {
-        const {send, take, paper} = await (await decidingOffice(t)).minor()
+        const {send, take, paper} = await (await setUpDisciplinaryDecisionOffice(t)).minor()
         for (const [name, value] of Object.entries({penalty: 'ไล่ออก', section: '', cutPercent: '5', cutMonths: '4'}))
           t.deepEqual(listInvalidFields(await send('penalty-ordered', {...salaryDeductionInput, [name]: value})), [
             name,
@@ -255,7 +261,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['civil-service/serious-penalty-after-resolution'],
       async prove(t) {
-        const {send, record} = await paperCase(t, [...seriousGroundsSteps, confessionCaseStep])
+        const {send, record} = await setUpCaseSignedOnPaper(t, [...seriousGroundsSteps, confessionCaseStep])
         t.is((await send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})).status, 409)
         await record(expulsionCaseSteps)
       },

@@ -1,17 +1,21 @@
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
 import {approveInput, planItemInput, postAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
-import {addFormerTreasuryPosting, asChiefAuditor, engagementStartedOnPaper} from '../../support/audit/duties.ts'
-import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
+import {
+  addFormerTreasuryPosting,
+  buildChiefAuditorContext,
+  setUpEngagementStartedOnPaper,
+} from '../../support/audit/duties.ts'
+import {engagementLifecycleStages, engagementOffice} from '../../support/audit/engagement-walk.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {insertTestWorkingPaper, setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../support/audit/reports.ts'
-import type {DeadlineRow, RuleTestRows} from '../row.ts'
+import type {DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
 
 const reason = 'พิมพ์ผิด'
 const today = '15/1/2570'
 const leaving = {toDay: '14/1/2570', reason: 'ขาดความเป็นอิสระ'}
 
-const referral = (name: string, kind: string, dueOn: string): DeadlineRow => ({
+const referral = (name: string, kind: string, dueOn: string): DeadlineRuleTestCase => ({
   rule: `comptroller-general/${name}`,
   async arrange(t) {
     const office = await setUpAuditInFieldwork(t)
@@ -20,7 +24,7 @@ const referral = (name: string, kind: string, dueOn: string): DeadlineRow => ({
       particulars: 'รายละเอียด',
       arisesOn: today,
     })
-    return {...asChiefAuditor(t, office), dueOn, perform: (settledOn, form) => form.send({settledOn})}
+    return {...buildChiefAuditorContext(t, office), dueOn, perform: (settledOn, form) => form.send({settledOn})}
   },
 })
 
@@ -35,7 +39,7 @@ export const rows: RuleTestRows = {
         const office = await setUpAuditInFieldwork(t)
         await office.add({severity: 'ร้ายแรง', seriousNotedOn: today})
         return {
-          ...asChiefAuditor(t, office),
+          ...buildChiefAuditorContext(t, office),
           dueOn: '2027-01-18',
           perform: (reportedOn, form) => form.send({reportedOn, letter: 'มห 1/1'}),
         }
@@ -44,7 +48,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'comptroller-general/audit-report-within-two-months',
       arrange: async (t) => ({
-        ...asChiefAuditor(t, await engagementReadyForReport(t)),
+        ...buildChiefAuditorContext(t, await engagementReadyForReport(t)),
         dueOn: '2027-02-28',
         perform: (submittedOn, form) => form.send({submittedOn, summary: 'พบข้อบกพร่อง'}),
       }),
@@ -54,14 +58,17 @@ export const rows: RuleTestRows = {
     {
       rule: 'internal-auditors/work-programme-approved-first',
       arrange: async (t) => ({
-        ...asChiefAuditor(t, await engagementStartedOnPaper(t, {programmeApprovedOn: '20/11/2569'})),
+        ...buildChiefAuditorContext(t, await setUpEngagementStartedOnPaper(t, {programmeApprovedOn: '20/11/2569'})),
         resolve: (form) => form.send({programmeApprovedOn: '2/11/2569', reason}),
       }),
     },
     {
       rule: 'comptroller-general/engagement-in-approved-plan',
       arrange: async (t) => ({
-        ...asChiefAuditor(t, await engagementStartedOnPaper(t, {notifiedOn: '1/9/2569', startedOn: '9/9/2569'})),
+        ...buildChiefAuditorContext(
+          t,
+          await setUpEngagementStartedOnPaper(t, {notifiedOn: '1/9/2569', startedOn: '9/9/2569'}),
+        ),
         resolve: (form) => form.send({doneOn: '9/11/2569', reason}),
       }),
     },
@@ -70,7 +77,7 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await setUpAuditInFieldwork(t)
         await addFormerTreasuryPosting(office, office.auditor)
-        return {...asChiefAuditor(t, office), resolve: (form) => form.send(leaving)}
+        return {...buildChiefAuditorContext(t, office), resolve: (form) => form.send(leaving)}
       },
     },
     {
@@ -82,7 +89,7 @@ export const rows: RuleTestRows = {
           declaredOn: today,
         })
         return {
-          ...asChiefAuditor(t, office),
+          ...buildChiefAuditorContext(t, office),
           resolve: (form) => form.send({safeguard: 'ให้ผู้อื่นสอบทาน', disclosureLetter: 'มห 1/1'}),
         }
       },
@@ -126,7 +133,7 @@ export const rows: RuleTestRows = {
         const office = await engagementOffice(t)
         const start = async (onDay: string) =>
           (await submitWithScan(office.chief.client, `${office.engagement}/start`, {onDay}, [])).status
-        for (const {come} of engagementWalkStages.slice(1, 3)) {
+        for (const {come} of engagementLifecycleStages.slice(1, 3)) {
           t.is(await start(today), 409)
           await come(t, office)
         }

@@ -1,16 +1,16 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {paperApprovalInput, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {postAccepted} from '../../support/audit/audit-plans.ts'
 import {
-  asChiefAuditor,
+  buildChiefAuditorContext,
   evidenceUploads,
   importFindings,
   treasury,
   verificationInput,
 } from '../../support/audit/duties.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {auditMeetingInput} from '../../support/audit/programmes.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 import type {RuleTestRows} from '../row.ts'
@@ -23,13 +23,16 @@ async function demand(t: ExecutionContext) {
     receivedOn: '5/1/2570',
     replyDueOn: '',
   })
-  return {...asChiefAuditor(t, office), finding: await postAccepted(t, office.chief, '/audit/findings/others', fields)}
+  return {
+    ...buildChiefAuditorContext(t, office),
+    finding: await postAccepted(t, office.chief, '/audit/findings/others', fields),
+  }
 }
 
 async function issuedFinding(t: ExecutionContext) {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   await office.issued()
-  return asChiefAuditor(t, office)
+  return buildChiefAuditorContext(t, office)
 }
 
 export const rows: RuleTestRows = {
@@ -38,7 +41,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/finding-followed-up',
       secondDueOn: '2027-05-10',
       async arrange(t) {
-        const {deps, chief, issued} = await auditedAgency(t)
+        const {deps, chief, issued} = await setUpAuditedAgency(t)
         await issued()
         return {
           deps,
@@ -54,7 +57,7 @@ export const rows: RuleTestRows = {
         ...(await issuedFinding(t)),
         dueOn: '2027-02-09',
         perform: (doneOn, form) =>
-          form.send({...approvedOnPaper, doneOn, stance: 'agree', action: 'เรียกใบสำคัญ', actionDueOn: '31/3/2570'}, [
+          form.send({...paperApprovalInput, doneOn, stance: 'agree', action: 'เรียกใบสำคัญ', actionDueOn: '31/3/2570'}, [
             scan,
           ]),
       }),
@@ -92,7 +95,10 @@ export const rows: RuleTestRows = {
         const office = await auditOffice(t)
         await importFindings(t, office, ['15/12/2569'])
         const parts = {criteria: 'ระเบียบ', cause: 'ไม่ทราบระเบียบ', effect: 'ขาดหลักฐาน', owner: 'หัวหน้าฝ่าย'}
-        return {...asChiefAuditor(t, office), resolve: (form) => form.send({...parts, reason: 'เพิ่มตามรายงานเดิม'})}
+        return {
+          ...buildChiefAuditorContext(t, office),
+          resolve: (form) => form.send({...parts, reason: 'เพิ่มตามรายงานเดิม'}),
+        }
       },
     },
   ],
@@ -110,7 +116,7 @@ export const rows: RuleTestRows = {
       rules: ['internal-auditors/finding-five-parts'],
       async prove(t) {
         const office = await setUpAuditInFieldwork(t, {state: 'draft-report', fieldworkEndedOn: '2027-01-10'})
-        const {owner, form} = asChiefAuditor(t, office)
+        const {owner, form} = buildChiefAuditorContext(t, office)
         const finding = await office.add({cause: ''})
         await postAccepted(
           t,

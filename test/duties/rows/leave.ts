@@ -1,10 +1,10 @@
 import {leavesPath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
-import {leaveOffice} from '../../support/personnel/leave.ts'
-import type {BreachRow, EnforcedRow, RuleTestRows} from '../row.ts'
+import {setUpOfficeForLeaveTests} from '../../support/personnel/leave.ts'
+import type {BreachRuleTestCase, EnforcedRuleTestCase, RuleTestRows} from '../row.ts'
 import {checkAndListRuleResults} from '../scenarios.ts'
 
 type Typed = Record<string, string>
-type Case = [rule: string, wrong: Typed, right: Typed, official?: Parameters<typeof leaveOffice>[1]]
+type Case = [rule: string, wrong: Typed, right: Typed, official?: Parameters<typeof setUpOfficeForLeaveTests>[1]]
 
 const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null} as const
 const leave = (kind: string, to: string) => ({kind, from: '2026-02-02', to})
@@ -35,20 +35,20 @@ const warnedOnScreen: Case[] = [
 ]
 
 /** Builds a breach test row for leave that was approved on paper and ended long before the full check runs. */
-const paperRow = ([rule, wrong, right, official]: Case): BreachRow => ({
+const paperRow = ([rule, wrong, right, official]: Case): BreachRuleTestCase => ({
   rule,
   async arrange(t) {
-    const {deps, id, clerk} = await leaveOffice(t, official)
+    const {deps, id, clerk} = await setUpOfficeForLeaveTests(t, official)
     t.is((await clerk.post(`${officialLeavePath(id)}/paper`, {...signed, ...wrong})).status, 303)
     t.like(await checkAndListRuleResults({deps}, rule, {full: true}), [{state: 'past'}])
     return {deps, owner: clerk, resolve: (form) => form.send({...right, why: 'พิมพ์ผิด'})}
   },
 })
 
-const refusalRow = ([rule, wrong, right, official]: Case): EnforcedRow => ({
+const refusalRow = ([rule, wrong, right, official]: Case): EnforcedRuleTestCase => ({
   rules: [rule],
   async prove(t) {
-    const {id, self, clerk} = await leaveOffice(t, official)
+    const {id, self, clerk} = await setUpOfficeForLeaveTests(t, official)
     const asked = await clerk.post(`${officialLeavePath(id)}/paper`, {...signed, ...wrong, confirmed: 'none'})
     t.regex(asked.text, /หากข้อมูลตรงกับใบลาที่ลงนามแล้ว/)
     t.is((await self.post(`${leavesPath}/new`, wrong)).status, 422)
@@ -63,7 +63,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'prime-minister/ordination-leave',
       async arrange(t) {
-        const {deps, self, clerk} = await leaveOffice(t)
+        const {deps, self, clerk} = await setUpOfficeForLeaveTests(t)
         await self.post(`${leavesPath}/new`, {
           kind: 'ordination',
           from: '2027-02-01',

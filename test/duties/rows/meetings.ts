@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {electronicControls} from '#modules/committee/meeting/meeting.ts'
-import {confirmWithCorrections, meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {electronicMeetingSafeguards} from '#modules/committee/meeting/meeting.ts'
+import {approveMinutesWithCorrections, setUpMeetingWithManualClock} from '../../support/committee/meeting-room.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {absentFromItemInput, proceedingsRowInput} from '../../support/committee/proceedings.ts'
 import type {RuleTestRows} from '../row.ts'
@@ -27,7 +27,7 @@ async function openOn(t: ExecutionContext, office: Office, heldOn: string, field
 
 /** Sets up a finished meeting of six members that passed one resolution. */
 async function decided(t: ExecutionContext, {vote = {}, there = 6, item = {}} = {}) {
-  const office = await meetingWithClock(t, [agendaItemInput(item)], there)
+  const office = await setUpMeetingWithManualClock(t, [agendaItemInput(item)], there)
   const {post, meeting, items} = office
   await post(`${meeting}/opening`)
   await post(`${items[0]}/opening`)
@@ -56,7 +56,7 @@ export const rows: RuleTestRows = {
         const office = await decided(t)
         for (const step of ['minutes', 'minutes/sending']) await office.post(`${office.meeting}/${step}`)
         const next = await openOn(t, office, nextOn)
-        await confirmWithCorrections(t, office.owner, next)
+        await approveMinutesWithCorrections(t, office.owner, next)
         await office.post(`${next}/ending`)
         return {
           ...office,
@@ -109,7 +109,7 @@ export const rows: RuleTestRows = {
         return {
           ...office,
           owner: office.secretary,
-          resolve: (form) => form.send({controls: [...electronicControls], reason}),
+          resolve: (form) => form.send({controls: [...electronicMeetingSafeguards], reason}),
         }
       },
     },
@@ -127,7 +127,11 @@ export const rows: RuleTestRows = {
     {
       rules: ['administrative-procedure/quorum-half', 'administrative-procedure/resolution-majority'],
       async prove(t) {
-        const {deps, secretary, meeting, items, member, post} = await meetingWithClock(t, [agendaItemInput()], 2)
+        const {deps, secretary, meeting, items, member, post} = await setUpMeetingWithManualClock(
+          t,
+          [agendaItemInput()],
+          2,
+        )
         t.is((await secretary.post(`${meeting}/opening`, {})).status, 409)
         await member('arrivals', 2)
         await post(`${meeting}/opening`)

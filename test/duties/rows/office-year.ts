@@ -1,18 +1,18 @@
 import type {ExecutionContext} from 'ava'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
-import {pmqaOffice} from '../../support/duties/pmqa.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
+import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {createLinkedForm} from '../linked-form.ts'
-import type {BreachRow, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, RuleTestRows} from '../row.ts'
 
 const url = 'https://www.example.org/about'
 const picture = {field: 'files', name: 'page.png', bytes: sampleFileBytes.png}
 const reason = 'ปรับปรุงคำตอบ'
 
 async function approvedAssessment(t: ExecutionContext) {
-  const office = await pmqaOffice(t)
+  const office = await setUpPmqaYear(t)
   const answered = await office.answer('1.1', [0])
   await office.step('review')
   await office.decide('approve')
@@ -23,7 +23,7 @@ async function approvedAssessment(t: ExecutionContext) {
  * Builds a breach test row that submits a PMQA assessment with only one answer, which is both incomplete and below the
  * target.
  */
-const submittedUnfinished = (rule: string): BreachRow => ({
+const submittedUnfinished = (rule: string): BreachRuleTestCase => ({
   rule,
   async arrange(t) {
     const office = await approvedAssessment(t)
@@ -38,7 +38,7 @@ export const rows: RuleTestRows = {
       rule: 'anti-corruption/disclosure-items-published',
       secondDueOn: '2028-04-30',
       async arrange(t) {
-        const {deps, hr: owner, list, year} = await dutyOffice(t)
+        const {deps, hr: owner, list, year} = await setUpYearlyDutiesOffice(t)
         list('openness', 2570, [{code: 'A', title: 'โครงสร้าง', due: '04-30'}])
         await year('openness')
         return {
@@ -53,7 +53,7 @@ export const rows: RuleTestRows = {
       rule: 'anti-corruption/gift-policy-yearly',
       secondDueOn: '2028-09-30',
       async arrange(t) {
-        const {deps, as, list, year} = await dutyOffice(t)
+        const {deps, as, list, year} = await setUpYearlyDutiesOffice(t)
         const owner = await as('hr-head')
         await year('ethics')
         list('openness', 2570, [{code: 'A', title: 'รายงานการรับของขวัญ', due: '04-30', page: 'gift-report'}])
@@ -77,7 +77,7 @@ export const rows: RuleTestRows = {
       rule: 'civil-service/ethics-report-in-october',
       secondDueOn: '2028-10-31',
       async arrange(t) {
-        const {deps, hr: owner, year} = await dutyOffice(t)
+        const {deps, hr: owner, year} = await setUpYearlyDutiesOffice(t)
         const {id} = await year('ethics')
         await createLinkedForm(t, owner, `/duties/ethics/years/${id}/responsible`).send({
           responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล',
@@ -112,7 +112,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['public-sector-development/pmqa-score-from-gates'],
       async prove(t) {
-        const {deps, year, answer} = await pmqaOffice(t)
+        const {deps, year, answer} = await setUpPmqaYear(t)
         const overall = async () => (await pmqaRuleSubject.facts(deps, {ids: [year.id]}))[0]?.facts.overall
         const {points} = await answer('1.1', [0])
         const basic = await overall()

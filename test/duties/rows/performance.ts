@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
 import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {loadOfficialAppraisal, provinceName} from '../../support/performance/appraisals.ts'
-import {paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {sendWithScan, setUpAppraisalRoundOnPaper} from '../../support/performance/paper-rounds.ts'
 import {submitWithOverrides} from '../../support/salary/salary.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {createLinkedForm, type LinkedForm} from '../linked-form.ts'
@@ -49,7 +49,7 @@ export const rows: RuleTestRows = {
       rule: 'civil-service/appraisal-round-held',
       secondDueOn: '2027-11-29',
       async arrange(t) {
-        const {deps, hr, announce} = await paperRound(t)
+        const {deps, hr, announce} = await setUpAppraisalRoundOnPaper(t)
         await announce()
         return {deps, owner: hr, dueOn: '2027-05-30', perform: (doneOn, form) => importScore(t, hr, form, doneOn)}
       },
@@ -69,7 +69,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['civil-service/appraisal-period', 'civil-service/appraisal-weights', 'civil-service/appraisal-grade'],
       async prove(t) {
-        const {deps, hr, official, path, announce, row} = await paperRound(t)
+        const {deps, hr, official, path, announce, row} = await setUpAppraisalRoundOnPaper(t)
         const weigh = async (resultsWeight: string, behaviourWeight: string) =>
           (await submitWithOverrides(hr, `${path}/edit`, {resultsWeight, behaviourWeight})).status
         t.deepEqual([await weigh('69', '31'), await weigh('80', '30'), await weigh('80', '20')], [422, 422, 303])

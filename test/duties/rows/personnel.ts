@@ -1,8 +1,8 @@
 import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
-import {officeWithFile} from '../../support/personnel/probation.ts'
+import {setUpOfficeWithPersonnelFile} from '../../support/personnel/probation.ts'
 import {createLinkedForm} from '../linked-form.ts'
-import type {BreachRow, DeadlineRow, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
 
 type Typed = Record<string, string>
 
@@ -10,28 +10,28 @@ const probation = 'civil-service/probation-evaluated'
 const onProbationSince = '2026-08-01'
 const extendedTwice = {probationExtended: 'yes', probationExtendedAgain: 'yes'}
 
-const evaluationRow = (step: string, probationEvaluations: string, dueOn: string): DeadlineRow => ({
+const evaluationRow = (step: string, probationEvaluations: string, dueOn: string): DeadlineRuleTestCase => ({
   rule: probation,
   step,
   arrange: async (t) => ({
-    ...(await officeWithFile(t, {onProbationSince, probationEvaluations, ...extendedTwice})),
+    ...(await setUpOfficeWithPersonnelFile(t, {onProbationSince, probationEvaluations, ...extendedTwice})),
     dueOn,
     perform: (evaluatedOn, form) => form.send({evaluatedOn}),
   }),
 })
 
-const fileRow = (rule: string, wrong: Typed, right: Typed): BreachRow => ({
+const fileRow = (rule: string, wrong: Typed, right: Typed): BreachRuleTestCase => ({
   rule,
   arrange: async (t) => ({
-    ...(await officeWithFile(t, wrong)),
+    ...(await setUpOfficeWithPersonnelFile(t, wrong)),
     resolve: (form) => form.send({...right, reason: 'ตามหลักฐาน'}),
   }),
 })
 
-const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): BreachRow => ({
+const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): BreachRuleTestCase => ({
   rule,
   async arrange(t) {
-    const {deps, owner, id} = await officeWithFile(t)
+    const {deps, owner, id} = await setUpOfficeWithPersonnelFile(t)
     const {location} = await owner.post('/personnel/orders', {subject: 'คำสั่ง', effectiveOn: '2027-02-01', ...heading})
     t.is((await owner.post(`${location}/lines`, {officialId: id, ...line})).status, 303)
     return {
@@ -62,7 +62,7 @@ export const rows: RuleTestRows = {
       rule: probation,
       step: 'order on the result',
       async arrange(t) {
-        const office = await officeWithFile(t, {onProbationSince, probationEvaluations: '2'})
+        const office = await setUpOfficeWithPersonnelFile(t, {onProbationSince, probationEvaluations: '2'})
         return {
           ...office,
           dueOn: '2027-08-01',
@@ -112,7 +112,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['interior/national-id-valid', 'civil-service/retirement-date'],
       async prove(t) {
-        const {deps, owner, id, change} = await officeWithFile(t)
+        const {deps, owner, id, change} = await setUpOfficeWithPersonnelFile(t)
         const refused = await postOfficialCorrection(owner, id, {nationalId: '1234567890122'})
         t.regex(refused.text, /href="#f-nationalId"/)
         await change({nationalId: fakeNationalId(7), birthDate: '1987-03-05', retiresOn: ''})

@@ -1,5 +1,5 @@
-import {dataBreach, dataRequest} from '../../support/privacy/duties.ts'
-import {privacyOffice} from '../../support/privacy/privacy.ts'
+import {setUpPendingDataBreach, setUpPendingDataRequest} from '../../support/privacy/duties.ts'
+import {setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
 import type {RuleTestRows} from '../row.ts'
 
 export const rows: RuleTestRows = {
@@ -7,7 +7,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'data-protection/access-in-30-days',
       arrange: async (t) => ({
-        ...(await dataRequest(t, 'see')),
+        ...(await setUpPendingDataRequest(t, 'see')),
         dueOn: '2027-02-03',
         perform: (answeredOn, form) => form.send({answeredOn, state: 'granted', answer: 'ให้สำเนาแล้ว'}),
       }),
@@ -15,7 +15,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'data-protection/erasure-or-objection-answered',
       arrange: async (t) => ({
-        ...(await dataRequest(t, 'erase')),
+        ...(await setUpPendingDataRequest(t, 'erase')),
         dueOn: '2027-02-03',
         perform: (answeredOn, form) => form.send({answeredOn, state: 'granted', answer: 'ลบแล้ว'}),
       }),
@@ -24,7 +24,7 @@ export const rows: RuleTestRows = {
       rule: 'data-protection/breach-in-72-hours',
       step: 'notice',
       arrange: async (t) => ({
-        ...(await dataBreach(t, 'notice')),
+        ...(await setUpPendingDataBreach(t, 'notice')),
         dueOn: '2027-01-16',
         perform: (notifiedOn, form) => form.send({notifiedOn, notifiedTime: '0.00', withoutReason: 'yes'}),
       }),
@@ -33,7 +33,7 @@ export const rows: RuleTestRows = {
       rule: 'data-protection/breach-in-72-hours',
       step: 'supplement',
       arrange: async (t) => ({
-        ...(await dataBreach(t, 'supplement')),
+        ...(await setUpPendingDataBreach(t, 'supplement')),
         dueOn: '2027-01-16',
         perform: (lastSentOn, form) => form.send({lastSentOn}),
       }),
@@ -42,7 +42,7 @@ export const rows: RuleTestRows = {
       rule: 'data-protection/breach-in-72-hours',
       step: 'telling',
       arrange: async (t) => ({
-        ...(await dataBreach(t, 'telling')),
+        ...(await setUpPendingDataBreach(t, 'telling')),
         dueOn: '2027-01-16',
         perform: (toldOn, form) => form.send({toldOn, toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'}),
       }),
@@ -53,7 +53,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['data-protection/traffic-log-90-days'],
       async prove(t) {
-        const {admin} = await privacyOffice(t)
+        const {admin} = await setUpDataProtectionOffice(t)
         const keepFor = (value: string) => admin.post('/settings/traffic.keptDays', {value, reason: 'ปรับระยะเวลา'})
         t.is((await keepFor('89')).status, 422)
         t.is((await keepFor('91')).status, 303)

@@ -1,14 +1,14 @@
 import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {
   approveOrder,
-  draftedRound,
-  employeeRound,
-  type OrderedRound,
-  orderedRound,
+  type SalaryRoundWithIssuedOrders,
+  setUpEmployeeWageRound,
+  setUpSalaryRoundWithDraftOrders,
+  setUpSalaryRoundWithIssuedOrders,
 } from '../../support/salary/ordered-round.ts'
-import {ratesWithinBudget, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {ratesWithinBudget, setUpSalaryRoundOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 import type {LinkedForm} from '../linked-form.ts'
-import type {BreachRow, DeadlineRow, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
 import {setToday} from '../scenarios.ts'
 
 const ruleId = (name: string) => `civil-service/${name}`
@@ -17,11 +17,11 @@ const ruleId = (name: string) => `civil-service/${name}`
  * Builds a deadline test row for one of the three notifications that follow a salary order. The other two are completed
  * on time.
  */
-const notification = (step: string, fields: (day: string) => Record<string, string>): DeadlineRow => ({
+const notification = (step: string, fields: (day: string) => Record<string, string>): DeadlineRuleTestCase => ({
   rule: ruleId('pay-rise-results-told'),
   step,
   async arrange(t) {
-    const office = await orderedRound(t)
+    const office = await setUpSalaryRoundWithIssuedOrders(t)
     for (const form of ['publication', 'letters']) if (form !== step) await office.save(`${office.round}/${form}`)
     if (step !== 'names') await office.publishNames()
     return {...office, dueOn: '2027-06-19', perform: (day, form) => form.send(fields(day))}
@@ -31,7 +31,7 @@ const notification = (step: string, fields: (day: string) => Record<string, stri
 const amendment = {remark: 'ข้อมูลเปลี่ยนไป', funding: 'กรมจัดสรรเพิ่ม'}
 
 const amend =
-  ({issue}: Pick<OrderedRound, 'issue'>, fields = {}) =>
+  ({issue}: Pick<SalaryRoundWithIssuedOrders, 'issue'>, fields = {}) =>
   async (form: LinkedForm) =>
     issue((await form.send({...amendment, ...fields})).location?.replace(/\?.*/, '') ?? '')
 
@@ -39,10 +39,13 @@ const amend =
  * Builds a breach test row in which a record is corrected after the salary order, and an amending order resolves the
  * breach.
  */
-const afterCorrection = (name: string, change: (office: OrderedRound) => Promise<unknown>): BreachRow => ({
+const afterCorrection = (
+  name: string,
+  change: (office: SalaryRoundWithIssuedOrders) => Promise<unknown>,
+): BreachRuleTestCase => ({
   rule: ruleId(name),
   async arrange(t) {
-    const office = await orderedRound(t)
+    const office = await setUpSalaryRoundWithIssuedOrders(t)
     await change(office)
     return {...office, resolve: amend(office)}
   },
@@ -61,7 +64,7 @@ export const rows: RuleTestRows = {
       isDateFinal: true,
       secondDueOn: '2027-12-30',
       async arrange(t) {
-        const office = await draftedRound(t)
+        const office = await setUpSalaryRoundWithDraftOrders(t)
         await approveOrder(t, office, office.order)
         return {...office, dueOn: '2027-06-30', perform: (orderedOn, form) => form.send({orderedOn})}
       },
@@ -71,7 +74,7 @@ export const rows: RuleTestRows = {
       isDateFinal: true,
       secondDueOn: '2027-12-30',
       async arrange(t) {
-        const office = await employeeRound(t)
+        const office = await setUpEmployeeWageRound(t)
         await approveOrder(t, office, await office.draftOrder())
         // The duty exists only once a round has been started, and the second round cannot start before its payroll
         // date.
@@ -97,17 +100,18 @@ export const rows: RuleTestRows = {
     {
       rule: ruleId('employee-rise'),
       async arrange(t) {
-        const office = await employeeRound(t)
+        const office = await setUpEmployeeWageRound(t)
         await office.issue(await office.draftOrder())
         await postOfficialCorrection(office.hr, office.employee.id, salarySince('19000', '1/8/2569'))
         return {...office, resolve: amend(office)}
       },
     },
     ...(['pay-rise-budget', 'employee-rise-budget'] as const).map(
-      (name): BreachRow => ({
+      (name): BreachRuleTestCase => ({
         rule: ruleId(name),
         async arrange(t) {
-          const office = name === 'pay-rise-budget' ? await draftedRound(t) : await employeeRound(t)
+          const office =
+            name === 'pay-rise-budget' ? await setUpSalaryRoundWithDraftOrders(t) : await setUpEmployeeWageRound(t)
           await office.issue('order' in office ? office.order : await office.draftOrder())
           await office.issue(
             await office.save(`${(await office.result()).href}/amendment`, {...amendment, ownPercent: '6'}),
@@ -121,7 +125,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['pay-rise-arithmetic', 'pay-rise-base-and-ceiling', 'pay-rise-limit', 'pay-rise-budget'].map(ruleId),
       async prove(t) {
-        const {hr, answered, save} = await salaryOffice(t)
+        const {hr, answered, save} = await setUpSalaryRoundOffice(t)
         const {pool, row} = await answered()
         const none = Object.fromEntries(Object.keys(ratesWithinBudget).map((name) => [name, '0']))
         t.is((await submitWithOverrides(hr, pool, {...none, 'rate-วิชาการ-ดีเด่น': '6.01'})).status, 422)
@@ -134,7 +138,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-suspension-and-sentence'].map(ruleId),
       async prove(t) {
-        const {answered, save, people} = await salaryOffice(t)
+        const {answered, save, people} = await setUpSalaryRoundOffice(t)
         const totals = '/personnel/leave/totals/2026-10-01/officials'
         const {round, row} = await answered(async () => {
           await save(`${totals}/${people.เอก.id}`, {leaveDays: '24', leaveTimes: '1'})
@@ -149,7 +153,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['employee-rise', 'employee-rise-budget'].map(ruleId),
       async prove(t) {
-        const {hr, pool, result} = await employeeRound(t)
+        const {hr, pool, result} = await setUpEmployeeWageRound(t)
         t.is((await submitWithOverrides(hr, pool, {'rate-พนักงานราชการ-ดีเด่น': '4.5'})).status, 422)
         t.is((await result()).raised, '570', '3 % of 18,900 baht, rounded up')
       },

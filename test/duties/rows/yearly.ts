@@ -4,7 +4,7 @@ import {
   approveCharter,
   concludeWithOverallResult,
   enterPastAssessment,
-  yearlyOffice,
+  setUpAuditUnitForYearlyDuties,
 } from '../../support/audit/yearly-duties.ts'
 import {
   submitAllPracticeScores,
@@ -15,14 +15,14 @@ import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../suppo
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import {scan} from '../../support/services/pen-office.ts'
 import {createLinkedForm} from '../linked-form.ts'
-import type {BreachRow, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, RuleTestRows} from '../row.ts'
 
 const dueOn = '2027-09-30'
 const secondDueOn = '2028-09-30'
 
 /** Starts an external quality assessment whose scores are entered by the chief audit executive. */
 async function runningAssessment(t: ExecutionContext) {
-  const office = await yearlyOffice(t)
+  const office = await setUpAuditUnitForYearlyDuties(t)
   const assessment = await postAccepted(
     t,
     office.chief,
@@ -41,11 +41,11 @@ async function runningAssessment(t: ExecutionContext) {
   return {...office, assessment, select}
 }
 
-const otherDuty = (rule: string, kind: string): BreachRow => ({
+const otherDuty = (rule: string, kind: string): BreachRuleTestCase => ({
   rule,
   staysAfterEnding: true,
   async arrange(t) {
-    const office = await yearlyOffice(t)
+    const office = await setUpAuditUnitForYearlyDuties(t)
     await postAccepted(t, office.chief, `${office.auditorPage}/duties`, {kind, what: 'หน้าที่อื่น', fromDay: '2026-10-01'})
     return {...office, resolve: (form) => form.send({toDay: '2027-01-14'})}
   },
@@ -57,7 +57,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/code-of-ethics-acknowledged',
       secondDueOn,
       async arrange(t) {
-        const {deps, auditor, auditorId} = await yearlyOffice(t)
+        const {deps, auditor, auditorId} = await setUpAuditUnitForYearlyDuties(t)
         return {
           deps,
           owner: auditor.client,
@@ -71,7 +71,7 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/auditor-training-hours',
       secondDueOn,
       async arrange(t) {
-        const {deps, owner, chief, auditorId, auditorPage} = await yearlyOffice(t)
+        const {deps, owner, chief, auditorId, auditorPage} = await setUpAuditUnitForYearlyDuties(t)
         await postAccepted(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-01-15', hours: '30'})
         return {
           deps,
@@ -86,7 +86,7 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/independence-confirmed-yearly',
       secondDueOn,
       arrange: async (t) => ({
-        ...(await yearlyOffice(t)),
+        ...(await setUpAuditUnitForYearlyDuties(t)),
         dueOn,
         perform: (confirmedOn, form) => form.send({confirmedOn}),
       }),
@@ -95,7 +95,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/charter-reviewed-yearly',
       secondDueOn: '2029-09-30',
       async arrange(t) {
-        const office = await yearlyOffice(t)
+        const office = await setUpAuditUnitForYearlyDuties(t)
         await approveCharter(t, office)
         return {...office, dueOn: '2028-09-30', perform: (reviewedOn, form) => form.send({reviewedOn, result: 'fit'})}
       },
@@ -104,7 +104,7 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/internal-assessment-yearly',
       secondDueOn,
       async arrange(t) {
-        const {deps, owner, chief} = await yearlyOffice(t)
+        const {deps, owner, chief} = await setUpAuditUnitForYearlyDuties(t)
         return {
           deps,
           owner,
@@ -121,7 +121,7 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/assessment-results-reported',
       secondDueOn,
       async arrange(t) {
-        const {deps, owner, chief, governor} = await yearlyOffice(t)
+        const {deps, owner, chief, governor} = await setUpAuditUnitForYearlyDuties(t)
         const assessment = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
         await submitAllPracticeScores(t, chief, assessment, '5')
         await submitAssessmentConclusion(t, chief, assessment)
@@ -138,7 +138,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/external-assessment-every-five-years',
       secondDueOn: '2032-09-30',
       async arrange(t) {
-        const {deps, owner, chief} = await yearlyOffice(t)
+        const {deps, owner, chief} = await setUpAuditUnitForYearlyDuties(t)
         await enterPastAssessment(t, chief, '2022-09-30')
         return {
           deps,
@@ -173,7 +173,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'comptroller-general/charter-approved-and-published',
       async arrange(t) {
-        const office = await yearlyOffice(t)
+        const office = await setUpAuditUnitForYearlyDuties(t)
         await approveCharter(t, office)
         return {...office, resolve: (form) => form.send({publishedOn: '2027-01-15', publishedLetter: 'ว 12'})}
       },
@@ -198,7 +198,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['interior/audit-unit-reports-to-governor'],
       async prove(t) {
-        const {staff, unit, id} = await yearlyOffice(t)
+        const {staff, unit, id} = await setUpAuditUnitForYearlyDuties(t)
         const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
         const place = (superior: string) =>
           client.post(`/personnel/units/${unit}/placing`, {

@@ -2,14 +2,14 @@
 // trails. A seal counts as accepted if it can be parsed, and a trail if it passes verification.
 import {equal, match, ok} from 'node:assert/strict'
 import {hash} from 'node:crypto'
-import {calculateLeavesRoot, leafText} from '#services/seals/leaves.ts'
+import {calculateLeavesRoot, serialiseMerkleLeaf} from '#services/seals/leaves.ts'
 import {
+  formatShortTrailSeal,
   noPreviousSealHash,
   parseSealReference,
   type Seal,
   sealHash,
-  sealLine,
-  sealText,
+  serialiseTrailSeal,
   signSeal,
 } from '#services/seals/seal.ts'
 import {thaiDigits} from '#thai'
@@ -30,15 +30,15 @@ for (const length of [0, 3, 5]) {
   const leaves = ids.map((id) => ({id, digest: hash('sha256', id)}))
   const chained = {number: number + 1, events: events + length, previous: last ? sealHash(last) : noPreviousSealHash}
   last = signSeal(keys, {...chained, sealedAt: since, since, root: calculateLeavesRoot(leaves)})
-  trail += [...leaves.map(leafText), sealText(last)].join('\n')
+  trail += [...leaves.map(serialiseMerkleLeaf), serialiseTrailSeal(last)].join('\n')
 }
 const held = last!
 const evidence = {seals: [{number: String(held.number), hash: sealHash(held)}], events: new Map()}
 const pasted = [
-  sealText(held),
-  sealText(held).replace(/.{1,40}/g, '> $&\r\n'),
-  sealLine(held),
-  thaiDigits(sealLine(held)),
+  serialiseTrailSeal(held),
+  serialiseTrailSeal(held).replace(/.{1,40}/g, '> $&\r\n'),
+  formatShortTrailSeal(held),
+  thaiDigits(formatShortTrailSeal(held)),
 ]
 ok((await verifyExport(trail.split('\n'), evidence)).ok)
 

@@ -5,9 +5,9 @@ import {Refusal} from '#lib'
 import {formatCellAsText, sheetLimits, writeWorkbook} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {writeCsv} from '#lib/sheets/write-csv.ts'
-import {readLargeTable, readTable, type TableForm} from '#lib/tables'
+import {type ImportTableDefinition, readLargeTable, readTable} from '#lib/tables'
 import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
-import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
+import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {buildOdsFile, buildXml2003Workbook, encodeWindows874} from '../../lib/sheets/parse/other-formats.ts'
 import {buildRawWorkbook} from '../../lib/sheets/parse/raw-workbook.ts'
 import {applyTableLayouts, tableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
@@ -15,7 +15,11 @@ import {createFileMutator} from '../mutate.ts'
 import type {FuzzTarget} from '../watch.ts'
 
 const today = '2027-01-15'
-const forms: TableForm[] = [officialsForm([], today), ledgerImportForm('payments'), ledgerImportForm('contracts')]
+const forms: ImportTableDefinition[] = [
+  buildPersonnelImportFormat([], today),
+  ledgerImportForm('payments'),
+  ledgerImportForm('contracts'),
+]
 const table = {
   headings: 'เลขประจำตัวประชาชน ชื่อ-สกุล ตำแหน่ง หน่วยงาน วันเกิด เลขที่เอกสาร วันที่ ผู้ขาย จำนวนเงิน'.split(' '),
   rows: [

@@ -24,11 +24,18 @@ const texts = [
 ]
 
 const readers = [
-  ...[thai.cleanLines, thai.cleanProse, thai.typedBlocks, thai.numberKey, thai.listPhoneNumbers, thai.readPersonName],
+  ...[
+    thai.cleanLines,
+    thai.cleanTextKeepingTabs,
+    thai.parseTextIntoBlocks,
+    thai.toIdentifierComparisonKey,
+    thai.listPhoneNumbers,
+    thai.readPersonName,
+  ],
   ...[
     thai.splitTitle,
     thai.nameWithoutTitle,
-    thai.searchText,
+    thai.buildNormalisedSearchText,
     thai.listSpellingVariants,
     thai.sortKey,
     sanitiseFileName,

@@ -2,8 +2,8 @@ import {execFileSync} from 'node:child_process'
 import {PDFDocument, PDFHexString, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {bindBook, buildStampedCopy, examineBookFiles, type Section} from '#lib/pdf'
-import {withoutLayers} from '#lib/pdf/layers.ts'
+import {buildCombinedPdfInWorker, buildStampedCopy, examineFilesForCombinedPdf, type PdfSection} from '#lib/pdf'
+import {removeLayersFromContentStream} from '#lib/pdf/layers.ts'
 import {loadPdf} from '#lib/pdf/load.ts'
 import {getPdfEntry, readPdfString} from '#lib/pdf/objects.ts'
 import {createPdfKitDocument, finishPdfDocument, paginateBlocks} from '#lib/pdf/typeset.ts'
@@ -13,11 +13,11 @@ import {findInstalledProgram} from '../../support/installed.ts'
 import {quick} from '../../support/marks.ts'
 
 const examined = (...files: Uint8Array[]) =>
-  examineBookFiles(files.map((bytes) => ({kind: 'pdf', bytes: new Uint8Array(bytes)})))
+  examineFilesForCombinedPdf(files.map((bytes) => ({kind: 'pdf', bytes: new Uint8Array(bytes)})))
 
-async function book(sections: Section[], files: Uint8Array[] = [], stamps = {}) {
+async function book(sections: PdfSection[], files: Uint8Array[] = [], stamps = {}) {
   const copies = files.map((bytes) => new Uint8Array(bytes))
-  const body = await bindBook({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []}, copies)
+  const body = await buildCombinedPdfInWorker({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []}, copies)
   return Buffer.concat(await buildStampedCopy(body, stamps))
 }
 const bound = (...files: Uint8Array[]) =>
@@ -243,13 +243,16 @@ quick(test)(
     const pieces = fc.array(piece).map((all) => ['q', ...all].join(' '))
     fc.assert(
       fc.property(pieces, pieces, (inside, outside) => {
-        const {content, movesText} = withoutLayers(`${outside} /OC /L#201 BDC ${inside} EMC ${outside}`, hidden)
+        const {content, movesText} = removeLayersFromContentStream(
+          `${outside} /OC /L#201 BDC ${inside} EMC ${outside}`,
+          hidden,
+        )
         t.true(content.startsWith(outside) && content.endsWith(outside) && !movesText)
         t.notRegex(content.slice(outside.length, -outside.length), /word/)
       }),
       {seed: 1},
     )
-    t.true(withoutLayers('BT /OC /L#201 BDC (a) Tj EMC (b) Tj ET', hidden).movesText)
+    t.true(removeLayersFromContentStream('BT /OC /L#201 BDC (a) Tj EMC (b) Tj ET', hidden).movesText)
   },
 )
 

@@ -3,15 +3,26 @@ import {degrees, PDFDocument, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test from 'ava'
 import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
-import {type Book, bindBook, buildStampedCopy, examineBookFiles, type Section} from '#lib/pdf'
+import {
+  buildCombinedPdfInWorker,
+  buildStampedCopy,
+  type CombinedPdfDefinition,
+  examineFilesForCombinedPdf,
+  type PdfSection,
+} from '#lib/pdf'
 import {createPdfKitDocument, measureTextWidth, wrapPdfText} from '#lib/pdf/typeset.ts'
 import {buildTestPdf, extractPdfPages} from '../../support/formats/pdf.ts'
 import {slow} from '../../support/marks.ts'
 
 const asPdf = (bytes: Uint8Array) => ({kind: 'pdf', bytes: new Uint8Array(bytes)}) as const
-const bookOf = (sections: Section[]): Book => ({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []})
-const bound = async (sections: Section[], files: Uint8Array[]) =>
-  new Uint8Array(Buffer.concat(await buildStampedCopy(await bindBook(bookOf(sections), files), {})))
+const bookOf = (sections: PdfSection[]): CombinedPdfDefinition => ({
+  title: 'เล่ม',
+  pageWord: 'หน้า',
+  sections,
+  attachments: [],
+})
+const bound = async (sections: PdfSection[], files: Uint8Array[]) =>
+  new Uint8Array(Buffer.concat(await buildStampedCopy(await buildCombinedPdfInWorker(bookOf(sections), files), {})))
 
 test('wrapped lines keep all characters in order, fit their width, and never begin with a combining mark', (t) => {
   const sheet = createPdfKitDocument()
@@ -31,7 +42,7 @@ test('wrapped lines keep all characters in order, fit their width, and never beg
 test('Thai text is extracted from a PDF unchanged, and encrypted or corrupt files are reported as such', async (t) => {
   const plain = await buildTestPdf(['คำสั่งเรื่องน้ำท่วม', 'หน้าสอง'])
   const files = [await buildTestPdf(['ก'], {userPassword: 'x'}), plain.subarray(0, 300), plain].map(asPdf)
-  t.deepEqual(await examineBookFiles([...files, {kind: 'picture', bytes: new Uint8Array(plain)}]), [
+  t.deepEqual(await examineFilesForCombinedPdf([...files, {kind: 'picture', bytes: new Uint8Array(plain)}]), [
     {outcome: 'encrypted'},
     {outcome: 'broken'},
     {outcome: 'pages', pages: 2, text: 'คำสั่งเรื่องน้ำท่วม\fหน้าสอง\f'},
@@ -44,7 +55,7 @@ slow(test)('a PDF that exceeds the memory limit is reported as broken, and the n
   const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
   large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))
   const files = [await large.save(), await buildTestPdf(['ก'])].map(asPdf)
-  const found = await examineBookFiles(files, {maxSilentMs: 600_000, maxMb: 512, maxBufferMb: 80})
+  const found = await examineFilesForCombinedPdf(files, {maxSilentMs: 600_000, maxMb: 512, maxBufferMb: 80})
   t.like(found, [{outcome: 'broken'}, {outcome: 'pages'}])
 })
 

@@ -4,17 +4,17 @@ import {Math as Equation, MathRun, Paragraph, SimpleField, SymbolRun, TextRun} f
 import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
 import {allFileKinds, detectFileKind} from '#lib/file-kinds'
-import {convertToPdf, missingOfficeParts} from '#lib/pdf'
+import {convertToPdf, listMissingLibreOfficeComponents} from '#lib/pdf'
 import {toLibreOfficeFormat} from '#lib/pdf/convert-formats.ts'
 import {prepareForConversion} from '#lib/pdf/convert-source.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {
   buildOneColumnWorkbook,
   buildTestWordFile,
+  buildWordFileWithTrackedChange,
   dateCellWithFormat,
   saveWithLibreOffice,
   slidesXml,
-  wordWithTrackedChange,
 } from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {inLibreOffice} from '../../support/formats/word.ts'
@@ -82,7 +82,7 @@ inLibreOffice(test)(
   async (t) => {
     t.timeout(480_000)
     const folder = tempFolder(t)
-    t.deepEqual(await missingOfficeParts('soffice'), [])
+    t.deepEqual(await listMissingLibreOfficeComponents('soffice'), [])
     for (const kind of ['pptx', 'ppt'])
       t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', kind), kind), ['First', 'Last'])
     t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', 'webp'), 'webp'), [''])
@@ -101,7 +101,7 @@ inLibreOffice(test)(
 )
 
 test('a file with tracked changes, or with a number format that cannot be rewritten, is not converted', async (t) => {
-  t.is(await prepareForConversion(await wordWithTrackedChange(), 'docx'), null)
+  t.is(await prepareForConversion(await buildWordFileWithTrackedChange(), 'docx'), null)
   t.truthy(await prepareForConversion(await buildTestWordFile(new Paragraph('ก')), 'docx'))
   t.is(await prepareForConversion(buildOneColumnWorkbook([dateCellWithFormat('[$-ja-JP]d mmm')]), 'xlsx'), null)
   t.is(await prepareForConversion(buildOneColumnWorkbook([dateCellWithFormat('d/m/bb')], 40, 'xls'), 'xls'), null)

@@ -8,12 +8,14 @@ import {promisify} from 'node:util'
 import {CFB} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import {convertToPdf} from '#lib/pdf'
-import {conversionProfile} from '#lib/pdf/convert-profile.ts'
+import {libreOfficeProfileXml} from '#lib/pdf/convert-profile.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {
   addRelationship,
+  buildOdfContentXml,
   buildOdfFile,
-  contentXml,
+  buildOdtWithLinkedBackground,
+  buildWordFileWithPicture,
   editZipParts,
   embeddedPictureWidth,
   filesWithLinkedPicture,
@@ -24,8 +26,6 @@ import {
   odfXml,
   squarePicture,
   svgWithLinkedImage,
-  textWithBackground,
-  wordWithPicture,
 } from '../../support/formats/linked-files.ts'
 import {saveWithLibreOffice} from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
@@ -118,7 +118,7 @@ inLibreOffice(test)('a linked picture is not read in any Microsoft format', asyn
 
 inLibreOffice(test)('conversion does not follow a link inside an embedded document', async (t) => {
   const {folder, picture, convert} = await linkTargets(t)
-  const parts = {'Object 1/content.xml': contentXml('spreadsheet', odfSheet(odfImage(picture)))}
+  const parts = {'Object 1/content.xml': buildOdfContentXml('spreadsheet', odfSheet(odfImage(picture)))}
   const object = odfFrame('<draw:object xlink:href="./Object 1"/>')
   writeFileSync(new URL(picture), squarePicture(embeddedPictureWidth))
   const files = await inMicrosoftFormats(folder, object, {parts, objectKind: 'spreadsheet'})
@@ -130,7 +130,7 @@ inLibreOffice(test)('a file whose content does not match its extension is not co
   const files = {
     'rtf.ppt': Buffer.from(`{\\rtf1 {\\field{\\*\\fldinst INCLUDEPICTURE "${picture}" \\\\d}{\\fldrslt x}}}`),
     'svg.webp': Buffer.from(svgWithLinkedImage(picture)),
-    'odt.pptx': await textWithBackground(picture),
+    'odt.pptx': await buildOdtWithLinkedBackground(picture),
   }
   for (const [name, file] of Object.entries(files)) t.is(typeof (await convert(name, file)), 'string', name)
 })
@@ -169,7 +169,7 @@ inLibreOffice(test)(
     const fields = [`INCLUDEPICTURE "${picture}" \\d`, `INCLUDETEXT "${table}"`].map(
       (code) => `<w:fldSimple w:instr='${code}'><w:r><w:t>Saved</w:t></w:r></w:fldSimple>`,
     )
-    const word = await editZipParts(await wordWithPicture(), {
+    const word = await editZipParts(await buildWordFileWithPicture(), {
       'word/document.xml': (xml) => xml.replace('</w:p>', `${fields.join('')}$&`),
     })
     t.regex(await textIn(await convert('fields.docx', word)), /Own words/)
@@ -194,7 +194,7 @@ inLibreOffice(test)(
     const chart =
       '<chart:chart xlink:href=".." chart:class="chart:bar" svg:width="6cm" svg:height="6cm"><chart:title><text:p>Budget</text:p></chart:title><chart:plot-area/></chart:chart>'
     const parts = {
-      'Object 1/content.xml': contentXml('chart', chart),
+      'Object 1/content.xml': buildOdfContentXml('chart', chart),
       'meta.xml': odfXml('office:document-meta', `<office:meta><meta:template xlink:href="${table}"/></office:meta>`),
     }
     const options = {parts, objectKind: 'chart'}
@@ -233,9 +233,9 @@ inLibreOffice(test)(
   'even if a document’s links are not removed, LibreOffice makes no URL request with Mukda’s settings, whereas it does with its default settings',
   async (t) => {
     const {folder, url, connections} = await linkTargets(t)
-    writeFileSync(join(folder, 'file.odt'), await textWithBackground(url))
+    writeFileSync(join(folder, 'file.odt'), await buildOdtWithLinkedBackground(url))
     mkdirSync(join(folder, 'mukda/user'), {recursive: true})
-    writeFileSync(join(folder, 'mukda/user/registrymodifications.xcu'), conversionProfile)
+    writeFileSync(join(folder, 'mukda/user/registrymodifications.xcu'), libreOfficeProfileXml)
     const print = async (profile: string) => {
       const options = [
         `-env:UserInstallation=${pathToFileURL(join(folder, profile))}`,

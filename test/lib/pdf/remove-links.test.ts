@@ -2,19 +2,19 @@ import {deflateSync, gzipSync} from 'node:zlib'
 import {CFB} from '@e965/xlsx'
 import test from 'ava'
 import fc from 'fast-check'
-import {conversionProfile} from '#lib/pdf/convert-profile.ts'
+import {libreOfficeProfileXml} from '#lib/pdf/convert-profile.ts'
 import {removeLinks} from '#lib/pdf/links/remove-links.ts'
 import {unzipParts} from '#lib/pdf/zip-parts.ts'
 import {
   addRelationship,
-  compoundFile,
+  buildOdtWithLinkedBackground,
+  buildOdtWithPicture,
+  buildOleCompoundFile,
+  buildWordFileWithPicture,
   editZipParts,
   embeddedPicture,
   filesWithLinkedPicture,
   svgWithLinkedImage,
-  textWithBackground,
-  textWithPicture,
-  wordWithPicture,
 } from '../../support/formats/linked-files.ts'
 
 const address = 'file:///outside/picture.png'
@@ -29,15 +29,17 @@ const streamIn = (file: Buffer, name: string) => Buffer.from(CFB.find(CFB.read(f
 const words = (...values: number[]) => Buffer.from(Uint16Array.from(values).buffer)
 
 test('the LibreOffice profile disables link updates in both Writer and Calc, which use different values', (t) => {
-  t.regex(conversionProfile, /Writer\/Content\/Update.*<value>0</)
-  t.regex(conversionProfile, /Calc\/Content\/Update.*<value>1</)
+  t.regex(libreOfficeProfileXml, /Writer\/Content\/Update.*<value>0</)
+  t.regex(libreOfficeProfileXml, /Calc\/Content\/Update.*<value>1</)
 })
 
 test('a file that needs a linked picture is refused, wherever the link is', async (t) => {
   for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
     t.is(await outcome(file, name.split('.')[1]), 'linked', name)
   t.is(
-    await outcome(textWithPicture(svgWithLinkedImage(`data:image/png;base64,${embeddedPicture.toString('base64')}`))),
+    await outcome(
+      buildOdtWithPicture(svgWithLinkedImage(`data:image/png;base64,${embeddedPicture.toString('base64')}`)),
+    ),
     'accepted',
   )
 })
@@ -54,9 +56,9 @@ test('a picture reference is accepted only if it points inside the document', as
     'C:a.png',
     '#../a.png',
   ]
-  for (const each of external) t.is(await outcome(textWithBackground(each)), 'linked', each)
+  for (const each of external) t.is(await outcome(buildOdtWithLinkedBackground(each)), 'linked', each)
   for (const each of ['Pictures/own.png', './Pictures/ภาพ 1.png', ''])
-    t.is(await outcome(textWithBackground(each)), 'accepted', each)
+    t.is(await outcome(buildOdtWithLinkedBackground(each)), 'accepted', each)
 })
 
 test('an external URL is removed and the remaining XML is unchanged, whatever its quoting and spacing', async (t) => {
@@ -72,7 +74,7 @@ test('an external URL is removed and the remaining XML is unchanged, whatever it
   const property = fc.asyncProperty(spelling, async ([before, other, prefix, quote, left, right]) => {
     const xml = (target: string) =>
       `<root>${before}<${prefix}any ${other} ${prefix}href${left}=${right}${quote}${target}${quote}/></root>`
-    const parts = await unzipParts(await cleaned(await textWithPicture(xml(address)), 'odt'))
+    const parts = await unzipParts(await cleaned(await buildOdtWithPicture(xml(address)), 'odt'))
     return String(parts.get('Pictures/other.png')) === xml('about:blank')
   })
   await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 40}))
@@ -87,20 +89,23 @@ test('XML with constructs that could conceal an external link, such as DTD entit
     '<binary-data>AAAA<!---->AAAA</binary-data>',
     '<x:altChunk/>',
   ]
-  for (const xml of unreadable) t.is(await outcome(textWithPicture(xml)), 'unfaithful', xml)
-  t.is(await outcome(textWithPicture('<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "svg11.dtd"><svg/>')), 'accepted')
+  for (const xml of unreadable) t.is(await outcome(buildOdtWithPicture(xml)), 'unfaithful', xml)
+  t.is(
+    await outcome(buildOdtWithPicture('<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "svg11.dtd"><svg/>')),
+    'accepted',
+  )
 })
 
 test('sanitising removes the external link of a picture that has an embedded copy, and drops an embedded document that cannot be sanitised', async (t) => {
-  const ordinary = await textWithBackground('Pictures/own.png')
-  const inner = await textWithBackground(address)
-  const file = await editZipParts(await wordWithPicture(), {
+  const ordinary = await buildOdtWithLinkedBackground('Pictures/own.png')
+  const inner = await buildOdtWithLinkedBackground(address)
+  const file = await editZipParts(await buildWordFileWithPicture(), {
     'word/document.xml': (xml) => xml.replace('r:embed', 'r:link="added" r:embed'),
     'word/_rels/document.xml.rels': addRelationship('image', address),
     zip: () => inner,
     ordinary: () => ordinary,
     rtf: () => '{\\rtf1 text}',
-    compound: () => compoundFile({Package: inner}),
+    compound: () => buildOleCompoundFile({Package: inner}),
   })
   const parts = await unzipParts(await cleaned(file, 'docx'))
   t.false(parts.values().some((part) => part.includes(address)))
@@ -126,8 +131,8 @@ test('an external picture link in an .xls file is removed or rejected, even when
   for (let split = 0; split <= 30; split += 1) {
     const workbook = (drawing: Buffer) =>
       Buffer.concat([words(0xec, split), drawing.subarray(0, split), words(0x3c, 30 - split), drawing.subarray(split)])
-    t.is(await outcome(compoundFile({Workbook: workbook(pictureProperties(0, 14))}), 'xls'), 'linked')
-    const copy = await cleaned(compoundFile({Workbook: workbook(pictureProperties(1, 10))}), 'xls')
+    t.is(await outcome(buildOleCompoundFile({Workbook: workbook(pictureProperties(0, 14))}), 'xls'), 'linked')
+    const copy = await cleaned(buildOleCompoundFile({Workbook: workbook(pictureProperties(1, 10))}), 'xls')
     t.deepEqual(streamIn(copy, 'Workbook'), workbook(pictureProperties(1, 0, 0x8110)))
   }
 })
@@ -138,14 +143,14 @@ test('SVG with a link is found among the pictures of an old Office file, also wh
       picture,
       gzipSync(picture),
       Buffer.concat([words(0x3d40, 0xf01a, 50, 0), Buffer.alloc(50), deflateSync(picture)]),
-    ].map((form) => compoundFile({Pictures: Buffer.concat([embeddedPicture, form, embeddedPicture])}))
+    ].map((form) => buildOleCompoundFile({Pictures: Buffer.concat([embeddedPicture, form, embeddedPicture])}))
   for (const file of forms(Buffer.from(svgWithLinkedImage(address)))) t.is(await outcome(file, 'ppt'), 'linked')
   for (const file of forms(embeddedPicture)) t.is(await outcome(file, 'ppt'), 'accepted')
 })
 
 test('picture data in an old Office file is copied unchanged', async (t) => {
   const property = fc.asyncProperty(fc.uint8Array({minLength: 1, maxLength: 6000, size: 'max'}), async (bytes) =>
-    streamIn(await cleaned(compoundFile({Pictures: Buffer.from(bytes)}), 'ppt'), 'Pictures').equals(bytes),
+    streamIn(await cleaned(buildOleCompoundFile({Pictures: Buffer.from(bytes)}), 'ppt'), 'Pictures').equals(bytes),
   )
   await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 20}))
 })

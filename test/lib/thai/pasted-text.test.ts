@@ -4,14 +4,14 @@ import {hasEquivalentText} from '#services/approvals/decision.ts'
 import {findMissingLines} from '#services/approvals/differences.ts'
 import type {DocumentBlock} from '#services/documents'
 import {
+  buildNormalisedSearchText,
   cleanLines,
-  cleanProse,
   cleanText,
-  firstUncertainRow,
+  cleanTextKeepingTabs,
+  findFirstMisalignedTableRow,
   listSpellingVariants,
+  parseTextIntoBlocks,
   printableText,
-  searchText,
-  typedBlocks,
 } from '#thai'
 
 const seeded = {numRuns: 300, seed: 11}
@@ -20,12 +20,13 @@ const range = (first: number, last: number) =>
 const aligned = 'รายการ\t\t\tงบประมาณ\tเบิกจ่าย\nค่าวิทยากร\t80,000\t\t45,000'
 
 const rowsOf = (text: string) =>
-  typedBlocks(cleanProse(text)).flatMap((block) =>
+  parseTextIntoBlocks(cleanTextKeepingTabs(text)).flatMap((block) =>
     block.kind === 'table' ? [block.head, ...block.rows].map((row) => row.map(({text}) => text)) : [],
   )
 
 test('every text cleaner replaces the private-use glyphs of legacy Thai fonts with standard characters', (t) => {
-  for (const clean of [cleanText, cleanLines, cleanProse, searchText]) t.is(clean('ผู\uf70bว\uf70aา'), 'ผู้ว่า')
+  for (const clean of [cleanText, cleanLines, cleanTextKeepingTabs, buildNormalisedSearchText])
+    t.is(clean('ผู\uf70bว\uf70aา'), 'ผู้ว่า')
   const glyphs = range(0xf700, 0xf71a)
   const tones = range(0xe48, 0xe4c)
   const standard = [
@@ -40,7 +41,7 @@ test('every text cleaner replaces the private-use glyphs of legacy Thai fonts wi
   t.deepEqual(glyphs.map(cleanText), standard)
   const property = fc.property(fc.array(fc.constantFrom(...glyphs, ...'ปา \t\n')), (pasted) => {
     const typed = pasted.map((each) => standard[glyphs.indexOf(each)] ?? each)
-    t.is(cleanProse(pasted.join('')), cleanProse(typed.join('')))
+    t.is(cleanTextKeepingTabs(pasted.join('')), cleanTextKeepingTabs(typed.join('')))
   })
   fc.assert(property, seeded)
 })
@@ -55,11 +56,13 @@ test('pasted lines that begin with ticked and empty checkbox symbols become one 
     {marker: '☑', text: 'ครบ', depth: 0},
     {marker: '☐', text: 'ไม่ครบ', depth: 0},
   ]
-  t.deepEqual(typedBlocks(cleanProse('\uf052\tครบ\n\uf0a3\tไม่ครบ')), [{kind: 'list', items}])
+  t.deepEqual(parseTextIntoBlocks(cleanTextKeepingTabs('\uf052\tครบ\n\uf0a3\tไม่ครบ')), [{kind: 'list', items}])
 })
 
 test('different pasted symbol-font characters are printed as different symbols, except for variants of the same tick, cross or box', (t) => {
-  const byPrint = Map.groupBy(range(0xf021, 0xf0ff), (symbol) => printableText(cleanProse(`${symbol} ก`)).slice(0, -2))
+  const byPrint = Map.groupBy(range(0xf021, 0xf0ff), (symbol) =>
+    printableText(cleanTextKeepingTabs(`${symbol} ก`)).slice(0, -2),
+  )
   const shared = [...byPrint].filter(([, symbols]) => symbols.length > 1)
   t.deepEqual(Object.fromEntries(shared.map(([printed, symbols]) => [printed, symbols.join('')])), {
     '✗': '\uf04f\uf0fb',
@@ -96,7 +99,7 @@ test('the empty cells of a copied table keep their columns', (t) => {
 
 test('a row whose columns are ambiguous stays plain text', (t) => {
   t.deepEqual(rowsOf('รายการ\t\tรับ\tจ่าย\nค่าอาหาร\t\t700'), [])
-  t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม 2'}])
+  t.like(parseTextIntoBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม 2'}])
 })
 
 test('an approval request stored with a misaligned table is not reported as changed merely because the table’s columns are now parsed correctly', (t) => {
@@ -105,9 +108,9 @@ test('an approval request stored with a misaligned table is not reported as chan
   const frozen = request([
     {kind: 'table', head: cells('รายการ||งบประมาณ|เบิกจ่าย'), rows: [cells('ค่าวิทยากร|80,000|45,000|')]},
   ])
-  const typed = (text: string) => request(typedBlocks(text))
-  t.deepEqual(findMissingLines(frozen.document, typedBlocks(aligned)), [])
-  t.is(findMissingLines(frozen.document, typedBlocks(aligned.replace('45', '46'))).length, 1)
+  const typed = (text: string) => request(parseTextIntoBlocks(text))
+  t.deepEqual(findMissingLines(frozen.document, parseTextIntoBlocks(aligned)), [])
+  t.is(findMissingLines(frozen.document, parseTextIntoBlocks(aligned.replace('45', '46'))).length, 1)
   t.true(hasEquivalentText(frozen, typed(aligned)))
   t.true(hasEquivalentText(request([{kind: 'text', text: 'ก 5'}]), typed('\tก\t\t5')))
   const lines = request(['รายการ รับ จ่าย', 'ก 100', 'ข 50'].map((text) => ({kind: 'text', text})))
@@ -132,12 +135,13 @@ test('rows with ambiguous columns stay plain text, and the first such row is rep
     'รายการ\tรับ\tจ่าย\nยืม\t\t1,000\nซื้อ\t\t\t400',
   ]) {
     const lines = typed.split('\n').map((line) => ({kind: 'text', text: line.replace(/\t+/g, ' ')}))
-    t.deepEqual(typedBlocks(typed), lines)
-    t.is(firstUncertainRow(typed), 'รายการ รับ จ่าย')
+    t.deepEqual(parseTextIntoBlocks(typed), lines)
+    t.is(findFirstMisalignedTableRow(typed), 'รายการ รับ จ่าย')
   }
-  t.is(firstUncertainRow('รายการ\tรับ\tจ่าย\nมกราคม\nข\t\t50'), 'ข 50')
-  t.is(firstUncertainRow('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), 'รวม 2')
-  for (const typed of ['', '\tย่อหน้า\n\tย่อหน้า', '1.\tก\n2.\t500', 'ยอด\t500']) t.is(firstUncertainRow(typed), null)
+  t.is(findFirstMisalignedTableRow('รายการ\tรับ\tจ่าย\nมกราคม\nข\t\t50'), 'ข 50')
+  t.is(findFirstMisalignedTableRow('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), 'รวม 2')
+  for (const typed of ['', '\tย่อหน้า\n\tย่อหน้า', '1.\tก\n2.\t500', 'ยอด\t500'])
+    t.is(findFirstMisalignedTableRow(typed), null)
 })
 
 test('pasted text is recognised as a table when single tabs separate its cells and every empty cell contains a dash', (t) => {
@@ -146,5 +150,5 @@ test('pasted text is recognised as a table when single tabs separate its cells a
     rowsOf(typed),
     typed.split('\n').map((line) => line.split('\t')),
   )
-  t.is(firstUncertainRow(typed), null)
+  t.is(findFirstMisalignedTableRow(typed), null)
 })

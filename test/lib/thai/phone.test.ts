@@ -1,5 +1,5 @@
 import test from 'ava'
-import {readPhone, samePhone} from '#thai'
+import {isSamePhoneNumber, readPhone} from '#thai'
 
 test('a phone number’s missing leading zero is restored, and its formatting is kept', (t) => {
   const typed = ['812345678', '42611330.0', '๐๔๒-๖๑๑ ๓๓๐ ต่อ ๒', '1567']
@@ -7,7 +7,8 @@ test('a phone number’s missing leading zero is restored, and its formatting is
 })
 
 test('phone numbers compare as equal regardless of formatting, Thai digits, a missing leading zero or the +66 prefix', (t) => {
-  for (const other of ['812345678', '๐๘๑ ๒๓๔ ๕๖๗๘', '+66 81 234 5678']) t.true(samePhone('081-234-5678', other), other)
-  t.false(samePhone('081-234-5678', '081-234-5679'))
-  t.false(samePhone('ไม่มี', 'ถามที่กลุ่มงาน'))
+  for (const other of ['812345678', '๐๘๑ ๒๓๔ ๕๖๗๘', '+66 81 234 5678'])
+    t.true(isSamePhoneNumber('081-234-5678', other), other)
+  t.false(isSamePhoneNumber('081-234-5678', '081-234-5679'))
+  t.false(isSamePhoneNumber('ไม่มี', 'ถามที่กลุ่มงาน'))
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {isSameName, mentionsName, nameMatcher} from '#thai'
+import {createPersonNameMatcher, isSameName, mentionsName} from '#thai'
 
 test('a person’s name is found in a text regardless of a preceding title or rank, spacing, punctuation or a following job title', (t) => {
   const rank = fc.constantFrom('', 'นาย', 'นาง ', 'น.ส.', 'ดร.', 'ว่าที่ร้อยตรี ', '(')
@@ -46,7 +46,7 @@ test('a person is matched under any title and spacing, also by a former name', (
   )
   const gaps = fc.constantFrom('', ' ', '  ', '\u00a0', '\n')
   const cases = fc.tuple(fc.constantFrom(...people), titles, gaps, gaps, fc.constantFrom('ณ นคร', 'ณนคร', 'ปากดี'))
-  const match = nameMatcher(people)
+  const match = createPersonNameMatcher(people)
   for (const [person, title, before, between, surname] of fc.sample(cases, {seed: 2570, numRuns: 300})) {
     const written = title + before + person.firstName + between + surname
     t.deepEqual(match(written), [person], written)
@@ -56,7 +56,7 @@ test('a person is matched under any title and spacing, also by a former name', (
 
 test('all people with the same name are returned, unless the title distinguishes them', (t) => {
   const people = [bearer('นาย', 'สมพร'), bearer('นาง', 'สมพร'), bearer('นาง', 'พร', 'สมพร ณ นคร')]
-  const match = nameMatcher(people)
+  const match = createPersonNameMatcher(people)
   t.deepEqual(match('สมพร ณ นคร'), people)
   t.deepEqual(match('นายสมพร ณ นคร'), people.slice(0, 1))
   t.deepEqual(match('นางสมพร ณ นคร'), people.slice(1))

@@ -1,13 +1,13 @@
 import test from 'ava'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 
 test('part of a name is found whatever its spaces, capitals and digits', (t) => {
-  const stored = searchText('สำนักงาน จังหวัด', 'มุกดาหาร', 'กลุ่มที่ ๒', 'ABC')
+  const stored = buildNormalisedSearchText('สำนักงาน จังหวัด', 'มุกดาหาร', 'กลุ่มที่ ๒', 'ABC')
   for (const sought of ['สำนักงานจังหวัดมุก', 'จังหวัด มุกดาหาร', 'กลุ่มที่2', 'abc', 'น\u0e31กงาน', 'ส\u0e4d\u0e32น'])
-    t.true(stored.includes(searchText(sought)), sought)
-  t.false(stored.includes(searchText('คลัง')))
+    t.true(stored.includes(buildNormalisedSearchText(sought)), sought)
+  t.false(stored.includes(buildNormalisedSearchText('คลัง')))
 })
 
 test('a blank query gives an empty search key', (t) => {
-  t.is(searchText(' ', '\u200b'), '')
+  t.is(buildNormalisedSearchText(' ', '\u200b'), '')
 })

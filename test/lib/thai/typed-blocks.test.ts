@@ -1,13 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {cleanProse, typedBlocks} from '#thai'
+import {cleanTextKeepingTabs, parseTextIntoBlocks} from '#thai'
 
 /**
  * Parses typed text into a compact outline: a paragraph becomes its text, a list its items indented by depth, and a
  * table its rows with the header first.
  */
 const outline = (typed: string) =>
-  typedBlocks(cleanProse(typed)).map((block) => {
+  parseTextIntoBlocks(cleanTextKeepingTabs(typed)).map((block) => {
     if (block.kind === 'text') return block.text
     if (block.kind === 'list')
       return block.items.map(({marker, text, depth}) => `${' '.repeat(depth)}${marker} ${text}`)
@@ -30,7 +30,7 @@ const cases: [string, string, ReturnType<typeof outline>][] = [
 for (const [name, typed, expected] of cases) test(name, (t) => t.deepEqual(outline(typed), expected))
 
 test('rows with more than twenty cells stay plain text instead of becoming a table', (t) => {
-  const kinds = (cells: number) => typedBlocks(`${'ก\t'.repeat(cells - 1)}ก\n`.repeat(2)).map(({kind}) => kind)
+  const kinds = (cells: number) => parseTextIntoBlocks(`${'ก\t'.repeat(cells - 1)}ก\n`.repeat(2)).map(({kind}) => kind)
   t.deepEqual([kinds(20), kinds(21)], [['table'], ['text', 'text']])
 })
 
@@ -39,7 +39,7 @@ test('parsing text into blocks never loses, adds or reorders a character', (t) =
   const signs = (text: string) => text.replace(/[\s|"]/g, '')
   const holds = fc.property(fc.string({unit, maxLength: 60, size: 'max'}), (typed) => {
     t.is(signs(outline(typed).flat().join('')), signs(typed))
-    t.is(cleanProse(cleanProse(typed)), cleanProse(typed))
+    t.is(cleanTextKeepingTabs(cleanTextKeepingTabs(typed)), cleanTextKeepingTabs(typed))
   })
   fc.assert(holds, {numRuns: 500, seed: 7})
 })

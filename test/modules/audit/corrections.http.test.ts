@@ -2,31 +2,31 @@ import test from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {
-  approvedOnPaper,
-  auditUnitWithDraftPlan,
-  readPaperActs,
+  paperApprovalInput,
+  readActionsSignedOnPaper,
   scan,
+  setUpAuditUnitWithDraftPlan,
   submitWithScan,
 } from '../../support/audit/audit-paper.ts'
 import {
+  acknowledgeDecisionInput,
   extractFormErrors,
-  giveOrdersInput,
   idFromPath,
+  instructionDecisionInput,
   postAccepted,
   readPageJson,
-  returnInput,
-  takeNoteInput,
+  returnForRevisionInput,
 } from '../../support/audit/audit-plans.ts'
-import {engagementOffice, engagementWalkStages, loadEngagementState} from '../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice, loadEngagementState} from '../../support/audit/engagement-walk.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {workingPaperOffice} from '../../support/audit/working-papers.ts'
 import {onceOf} from '../../support/database.ts'
 import {enterExistingAuditWork} from '../../support/moving-in/audit.ts'
-import {watchWrites} from '../../support/trail-gaps.ts'
+import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 test('a follow-up that is not the last one entered can be withdrawn, after a preview of the effects', async (t) => {
-  const {auditor, contact, issued, rowOf} = await auditedAgency(t)
+  const {auditor, contact, issued, rowOf} = await setUpAuditedAgency(t)
   const page = `/audit/findings/${await issued()}`
   for (const [onDay, returned] of [
     ['11/1/2570', '100'],
@@ -45,7 +45,7 @@ test('a follow-up that is not the last one entered can be withdrawn, after a pre
 })
 
 test('withdrawing the decision on a deadline extension makes the request pending again, and withdrawing a verification makes the corrective action await verification again', async (t) => {
-  const {chief, auditor, head, issued, answered: answer, rowOf} = await auditedAgency(t)
+  const {chief, auditor, head, issued, answered: answer, rowOf} = await setUpAuditedAgency(t)
   const id = await issued()
   const page = `/audit/findings/${id}`
   const last = async () => (await listWithdrawalLinks(chief, page))[0]
@@ -99,7 +99,7 @@ test('an audit recorded from paper can have its notice and work programme detail
   t.regex((await chief.client.get(`${engagement}/programme`)).text, /นางถูกต้อง/)
   await resubmitForm(t, chief, `${engagement}/requests/new`, {what: 'สัญญา', dueOn: '1/2/2570'})
   await resubmitForm(t, chief, `${engagement}/mistake`)
-  t.deepEqual(await readPaperActs(chief.client, engagement), [])
+  t.deepEqual(await readActionsSignedOnPaper(chief.client, engagement), [])
   await resubmitForm(t, chief, `${engagement}/mistake`, {}, 409)
   await resubmitForm(t, chief, (await readPageJson(chief, `${engagement}/requests`)).items[0].withdrawal)
   await resubmitForm(t, chief, `${engagement}/mistake`)
@@ -114,7 +114,7 @@ test('an audit recorded from paper can have its notice and work programme detail
 })
 
 test('correcting the draft report’s date also changes its findings’ issue dates, and cannot end the auditee’s response period early', async (t) => {
-  const {chief, address, issued, rowOf, bring} = await auditedAgency(t)
+  const {chief, address, issued, rowOf, bring} = await setUpAuditedAgency(t)
   const id = await issued()
   await bring({fieldworkEndedOn: '2026-12-20'})
   const form = `${address}/correction`
@@ -136,9 +136,9 @@ onceOf(test)(
   async (t) => {
     const office = await engagementOffice(t)
     const {chief, auditor, engagement, deps} = office
-    const found = await watchWrites(deps)
+    const found = await watchForAuditTrailGaps(deps)
     const form = `${engagement}/correction`
-    for (const {state, come} of engagementWalkStages) {
+    for (const {state, come} of engagementLifecycleStages) {
       await come(t, office)
       if (state === 'notified') await resubmitForm(t, chief, form, {noticeLetter: 'ฉบับถูก', notifiedOn: '4/1/2570'})
       if (state === 'response') await resubmitForm(t, chief, form, {draftLetter: 'ฉบับถูก', responseDueOn: '15/2/2570'})
@@ -184,10 +184,10 @@ test('the governor’s orders stay in force until the amended report is decided,
   const office = await engagementOffice(t)
   const {engagement, people} = office
   const {chief, auditor, governor, contact} = people
-  for (const {come} of engagementWalkStages.slice(0, -1)) await come(t, office)
+  for (const {come} of engagementLifecycleStages.slice(0, -1)) await come(t, office)
   const report = `${engagement}/report`
   const orders = async () => (await contact.client.get(`/audits/${idFromPath(engagement)}`)).text
-  const decide = async (outcome: typeof giveOrdersInput) =>
+  const decide = async (outcome: typeof instructionDecisionInput) =>
     postAccepted(
       t,
       governor,
@@ -202,10 +202,10 @@ test('the governor’s orders stay in force until the amended report is decided,
     agencyId: office.agency,
     what: 'ให้ทบทวนสัญญา',
   })
-  await decide(returnInput)
+  await decide(returnForRevisionInput)
   t.notRegex(await orders(), /ให้ทบทวนสัญญา/)
   t.regex(await orders(), /ให้เรียกเงินคืน/)
-  await decide(giveOrdersInput)
+  await decide(instructionDecisionInput)
   t.regex((await chief.client.get(report)).text, /มีฉบับแก้ไขแทนแล้ว/)
   t.regex(await orders(), /ให้ทบทวนสัญญา/)
   t.notRegex(await orders(), /ให้เรียกเงินคืน/)
@@ -224,7 +224,7 @@ test('an annual report is amended by a second version, and both versions remain 
       t,
       governor,
       `${await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`,
-      takeNoteInput,
+      acknowledgeDecisionInput,
     )
   }
   await resubmitForm(t, chief, `${report}/revision`, {}, 409)
@@ -287,7 +287,7 @@ test('a date correction that would give a team two leads at once is rejected', a
 })
 
 test('an auditor with an impairment cannot withdraw a verification, even as chief audit executive', async (t) => {
-  const {chief, auditor, address, issued, answered} = await auditedAgency(t)
+  const {chief, auditor, address, issued, answered} = await setUpAuditedAgency(t)
   const id = await issued()
   await answered(id)
   await resubmitForm(t, auditor, `/audit/findings/${id}/verification`, {outcome: 'not-verified', words: 'ไม่ครบ'})
@@ -299,9 +299,9 @@ test('an auditor with an impairment cannot withdraw a verification, even as chie
 })
 
 test('withdrawing a charter’s latest review resets its review date to the previous review', async (t) => {
-  const {chief, record, deps} = await auditUnitWithDraftPlan(t)
+  const {chief, record, deps} = await setUpAuditUnitWithDraftPlan(t)
   const charter = await postAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
-  await record(`${charter}/from-paper`, approvedOnPaper)
+  await record(`${charter}/from-paper`, paperApprovalInput)
   for (const reviewedOn of ['1/12/2569', '5/1/2570'])
     await resubmitForm(t, chief, `${charter}/review`, {reviewedOn, result: 'fit'})
   await resubmitForm(t, chief, (await listWithdrawalLinks(chief, charter))[0])
@@ -319,7 +319,7 @@ test('only its author can withdraw a review note', async (t) => {
 })
 
 test('the letter numbers of a serious finding’s urgent report and of a finding’s withdrawal can be corrected with a reason', async (t) => {
-  const {chief, auditor, issued, rowOf} = await auditedAgency(t)
+  const {chief, auditor, issued, rowOf} = await setUpAuditedAgency(t)
   const page = `/audit/findings/${await issued({severity: 'ร้ายแรง', seriousNotedOn: '5/1/2570'})}`
   await resubmitForm(t, chief, `${page}/urgent-report`, {letter: 'ผิด'})
   await resubmitForm(t, chief, (await readPageJson(chief, page)).correctReport, {letter: 'ถูก', reportedOn: '6/1/2570'})

@@ -1,14 +1,14 @@
 // What a reader without Thai gets from the findings' workbook and from a report that awaits a decision.
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {postAccepted, readPageJson, returnInput} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson, returnForRevisionInput} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 
 test('the English export of findings adds translated agency names and severities, and the file can be imported again', async (t) => {
-  const {auditor, agency} = await auditedAgency(t)
+  const {auditor, agency} = await setUpAuditedAgency(t)
   const {client} = auditor
   await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency, {severity: 'ต่ำ'}))
   async function download(lang: string) {
@@ -23,7 +23,7 @@ test('the English export of findings adds translated agency names and severities
   t.deepEqual(headings.slice(thai.headings.length), ['Agency in English', 'Severity in English'])
   t.deepEqual(row.slice(thai.headings.length), ['Mukdahan Treasury Office', 'Low'])
   t.deepEqual([row[0], row[4]], [thai.row[0], 'ต่ำ'], 'programs find the stored values in the same columns')
-  const other = (await auditedAgency(t)).auditor
+  const other = (await setUpAuditedAgency(t)).auditor
   await other.client.upload('/audit/findings/import', {}, {field: 'file', name: 'findings.xlsx', bytes})
   t.like((await readPageJson(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}}])
 })
@@ -54,6 +54,6 @@ test('the English summary is hidden once an audit report is returned for revisio
   const request = await writeAndSubmitReport(t, office)
   const summary = async () => summaryIn((await office.governor.client.get(`${request}?lang=en`)).text)
   t.not(await summary(), '')
-  await postAccepted(t, office.governor, `${request}/signature`, returnInput)
+  await postAccepted(t, office.governor, `${request}/signature`, returnForRevisionInput)
   t.is(await summary(), '')
 })

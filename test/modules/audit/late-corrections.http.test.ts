@@ -1,20 +1,20 @@
 import test from 'ava'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {idFromPath, postAccepted, readPageJson, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
-import {engagementOffice, engagementWalkStages, loadEngagementState} from '../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice, loadEngagementState} from '../../support/audit/engagement-walk.ts'
 import {setUpApprovedPlan} from '../../support/audit/engagements.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {onceOf} from '../../support/database.ts'
-import {watchWrites} from '../../support/trail-gaps.ts'
+import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 onceOf(test)(
   'risk scores, the audit universe and the planning criteria can be corrected after approval without changing the signed plan',
   async (t) => {
     const {chief, auditor, deps, plan, well, agency, propose} = await setUpApprovedPlan(t)
     await deps.db.updateTable('riskAssessment').set({completedOn: '2027-01-04'}).execute()
-    const found = await watchWrites(deps)
+    const found = await watchForAuditTrailGaps(deps)
     const year = {year: '2571'}
     const page = () => readPageJson(chief, '/audit/risk?year=2571')
     const assessment = () => deps.db.selectFrom('riskAssessment').selectAll().executeTakeFirstOrThrow()
@@ -63,8 +63,8 @@ onceOf(test)(
     const office = await engagementOffice(t)
     const {engagement, deps, people} = office
     const {chief, auditor, contact} = people
-    for (const {come} of engagementWalkStages.slice(0, 6)) await come(t, office)
-    const found = await watchWrites(deps)
+    for (const {come} of engagementLifecycleStages.slice(0, 6)) await come(t, office)
+    const found = await watchForAuditTrailGaps(deps)
     const notice = `/audits/${idFromPath(engagement)}`
     const [finding] = (await readPageJson(contact, notice)).findings
     await resubmitForm(t, auditor, `${engagement}/mistake`, {}, 403)
@@ -79,7 +79,7 @@ onceOf(test)(
     const paper = (await readPageJson(chief, `${engagement}/papers`)).items[0].href
     const addendum = {text: 'ยอดที่ถูกคือห้าพันบาท'}
     await resubmitForm(t, chief, `${paper}/addendum`, addendum, 409)
-    for (const {come} of engagementWalkStages.slice(6)) await come(t, office)
+    for (const {come} of engagementLifecycleStages.slice(6)) await come(t, office)
     const {addAddendum, signatures, texts, badge} = await readPageJson(chief, paper)
     await resubmitForm(t, auditor, addAddendum, addendum, 403)
     await resubmitForm(t, chief, addAddendum, {}, 422)
@@ -91,7 +91,7 @@ onceOf(test)(
 )
 
 test('a draft report cannot be withdrawn once the auditee has responded', async (t) => {
-  const {chief, address, issued, answered} = await auditedAgency(t)
+  const {chief, address, issued, answered} = await setUpAuditedAgency(t)
   await answered(await issued())
   t.regex(await resubmitForm(t, chief, `${address}/mistake`, {}, 409), /ข้อตรวจพบแต่ละข้อ/)
 })
@@ -107,7 +107,7 @@ test('an annual report for the wrong year can be discarded, unless the governor 
   const parts = {significantRisks: 'ก', fraudRisk: 'ก', complaintSystem: 'ก', financialControl: 'ก', lawsuits: 'ก'}
   await resubmitForm(t, chief, `${report}/edit`, {...parts, overview: 'ก'})
   const decision = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${decision}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${decision}/signature`, acknowledgeDecisionInput)
   await resubmitForm(t, chief, `${report}/revision`)
   await resubmitForm(t, chief, `${report}/removal`, {}, 409)
 })

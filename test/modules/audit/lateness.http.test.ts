@@ -5,10 +5,15 @@ import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
 import {approveInput, idFromPath, planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {asChiefAuditor, evidenceUploads, importFindings, verificationInput} from '../../support/audit/duties.ts'
+import {
+  buildChiefAuditorContext,
+  evidenceUploads,
+  importFindings,
+  verificationInput,
+} from '../../support/audit/duties.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {engagementReadyForReport} from '../../support/audit/reports.ts'
 
 const results = (deps: Deps, name: string) =>
@@ -20,7 +25,7 @@ const reportRule = 'audit-report-within-two-months'
 
 test('one late follow-up call on each of 15 long-overdue findings does not remove any breach', async (t) => {
   const office = await auditOffice(t)
-  const {deps, form} = asChiefAuditor(t, office)
+  const {deps, form} = buildChiefAuditorContext(t, office)
   await importFindings(
     t,
     office,
@@ -38,7 +43,7 @@ test('one late follow-up call on each of 15 long-overdue findings does not remov
 
 test('an imported finding’s follow-up deadline is counted from its last follow-up, and a breach for lateness links to the late follow-up', async (t) => {
   const office = await auditOffice(t)
-  const {deps, form} = asChiefAuditor(t, office)
+  const {deps, form} = buildChiefAuditorContext(t, office)
   await importFindings(t, office, ['1/11/2569'])
   const unanswered = ['open 2026-12-31', 'due 2027-03-01']
   t.deepEqual(await states(deps, followUp), unanswered)
@@ -59,8 +64,8 @@ test('a finding with a last follow-up date but no follow-up records gets its nex
 })
 
 test('closing a finding keeps its missed follow-ups as breaches, and reopening it adds none for the time it was closed', async (t) => {
-  const office = await auditedAgency(t)
-  const {deps, form} = asChiefAuditor(t, office)
+  const office = await setUpAuditedAgency(t)
+  const {deps, form} = buildChiefAuditorContext(t, office)
   const finding = `/audit/findings/${await office.issued({toReturn: ''})}`
   setToday(deps, '2027-05-20')
   await form(`${finding}/verification`).send(verificationInput('2027-05-20'), evidenceUploads)
@@ -78,8 +83,8 @@ for (const [amendedOn, expected] of [
   ['2027-02-10', ['past 2027-02-09', 'due 2027-03-12']],
 ] as const)
   test(`an amendment on ${amendedOn} restarts the time to respond, but erases no delay and postpones no follow-up`, async (t) => {
-    const office = await auditedAgency(t)
-    const {deps, form} = asChiefAuditor(t, office)
+    const office = await setUpAuditedAgency(t)
+    const {deps, form} = buildChiefAuditorContext(t, office)
     const finding = `/audit/findings/${await office.issued()}`
     setToday(deps, amendedOn)
     const {location} = await form(`${finding}/editions/amendment`).send({cause: 'ขาดการสอบทาน', reason: 'พบข้อมูลใหม่'})
@@ -90,7 +95,7 @@ for (const [amendedOn, expected] of [
 
 test('cancelling an engagement keeps the compliance results for reporting its serious findings and obstructions of the audit', async (t) => {
   const office = await setUpAuditInFieldwork(t)
-  const {deps, form} = asChiefAuditor(t, office)
+  const {deps, form} = buildChiefAuditorContext(t, office)
   const {address, add, chief} = office
   const finding = await add({severity: 'ร้ายแรง', seriousNotedOn: '5/1/2570'})
   await add({severity: 'ร้ายแรง', seriousNotedOn: '12/1/2570'})
@@ -117,7 +122,7 @@ for (const [cancelledOn, state] of [
 ] as const)
   test(`a report that is due on 28 February is ${state} after a cancellation on ${cancelledOn}`, async (t) => {
     const office = await engagementReadyForReport(t)
-    const {deps, form} = asChiefAuditor(t, office)
+    const {deps, form} = buildChiefAuditorContext(t, office)
     setToday(deps, cancelledOn)
     await form(`${office.address}/cancellation`).send({reason: 'ยุบหน่วยงาน'})
     setToday(deps, '2027-06-01')
@@ -127,7 +132,7 @@ for (const [cancelledOn, state] of [
 test('a report’s submission date must be between the draft report’s date and today, and can be corrected', async (t) => {
   const office = await engagementReadyForReport(t)
   setToday(office.deps, '2027-03-05')
-  const {deps, form} = asChiefAuditor(t, office)
+  const {deps, form} = buildChiefAuditorContext(t, office)
   const {chief, report, address} = office
   await postAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
   for (const submittedOn of ['4/1/2570', '6/3/2570']) {
@@ -169,8 +174,8 @@ for (const [droppedOn, state] of [
   })
 
 test('a backdated closure ends the duty to follow up on the closure date, not the date of entry', async (t) => {
-  const office = await auditedAgency(t)
-  const {deps, form} = asChiefAuditor(t, office)
+  const office = await setUpAuditedAgency(t)
+  const {deps, form} = buildChiefAuditorContext(t, office)
   const finding = `/audit/findings/${await office.issued({toReturn: ''})}`
   setToday(deps, '2027-05-20')
   await form(`${finding}/verification`).send(verificationInput('2027-03-01'), evidenceUploads)

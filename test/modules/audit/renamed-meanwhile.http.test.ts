@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {approvedOnPaper, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {paperApprovalInput, setUpAuditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
 import {
   approveInput,
   planItemInput,
@@ -72,7 +72,7 @@ test('replacing a plan item’s agency or auditor after submission blocks the ap
 })
 
 test('a plan approved before a renaming shows the names as of its approval date, even if it is recorded later', async (t) => {
-  const {chief, staff, agency, auditors, plan, record} = await auditUnitWithDraftPlan(t)
+  const {chief, staff, agency, auditors, plan, record} = await setUpAuditUnitWithDraftPlan(t)
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
   const naming = {manner: 'change', since: '15/1/2570', version: '1', ministry: 'กระทรวงการคลัง'}
   await postAccepted(t, hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
@@ -81,7 +81,7 @@ test('a plan approved before a renaming shows the names as of its approval date,
     ...{newTitle: 'นาย', newFirstName: 'สอง', newSurname: 'สกุลใหม่', validFrom: '10/1/2570'},
   })
   t.regex((await chief.client.get(`${plan}/print`)).text, /สำนักงานชื่อใหม่[\s\S]*สกุลใหม่/, 'a draft follows')
-  await record(`${plan}/from-paper`, approvedOnPaper)
+  await record(`${plan}/from-paper`, paperApprovalInput)
   for (const shown of [(await readPageJson(chief, plan)).items, await readPageJson(chief, `${plan}/print`)]) {
     t.regex(JSON.stringify(shown), /สำนักงานคลังจังหวัดมุกดาหาร/)
     t.notRegex(JSON.stringify(shown), /ชื่อใหม่|สกุลใหม่/)

@@ -4,6 +4,7 @@ import {setUpFindingResponses} from '../../support/answers.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {
+  acknowledgeDecisionInput,
   approveInput,
   extractFormErrors,
   idFromPath,
@@ -11,15 +12,19 @@ import {
   postAccepted,
   readPageJson,
   setUpAuditPlanning,
-  takeNoteInput,
 } from '../../support/audit/audit-plans.ts'
-import {engagementOffice, engagementWalkStages, submitLinkedForm, today} from '../../support/audit/engagement-walk.ts'
-import {findWordingEditorLink, rewordAs} from '../../support/audit/rewording.ts'
+import {
+  engagementLifecycleStages,
+  engagementOffice,
+  submitLinkedForm,
+  today,
+} from '../../support/audit/engagement-walk.ts'
+import {editWordingAndAssertAccess, findWordingEditorLink} from '../../support/audit/rewording.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
-import {pdfNamed} from '../../support/services/stored-files.ts'
-import {printedText, reword} from '../../support/services/wording.ts'
+import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
+import {printedText, submitEditedWording} from '../../support/services/wording.ts'
 
 const route = {route: 'governor', note: ''}
 
@@ -27,7 +32,7 @@ const route = {route: 'governor', note: ''}
 async function sendWithScan(t: ExecutionContext, who: Staff, path: string, fields: object, print: string) {
   const {action, form} = await readPageJson(who, path)
   const input = {...fields, version: String(form.version ?? 0)}
-  const sent = await who.client.upload(action, input, pdfNamed('signed.pdf', 'scan'))
+  const sent = await who.client.upload(action, input, buildNamedPdfUpload('signed.pdf', 'scan'))
   t.is(sent.status, 303, `${path}: ${extractFormErrors(sent.text)}`)
   t.regex((await who.client.get(`${print}?as=scan`)).text, /^%PDF/, print)
 }
@@ -42,7 +47,7 @@ async function issueMemorandum(
   outcome = approveInput,
 ) {
   const print = `${page}/print`
-  const assertIssued = await rewordAs(t, chief, auditor, {from: `${page}/proposal`, print})
+  const assertIssued = await editWordingAndAssertAccess(t, chief, auditor, {from: `${page}/proposal`, print})
   const request = await postAccepted(t, chief, `${page}/proposal`, route)
   await postAccepted(t, governor, `${request}/signature`, outcome)
   await assertIssued()
@@ -64,7 +69,7 @@ async function issueMemorandum(
 test('the memoranda of plans, charter and annual report can be reworded, and get their number after the decision', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {auditor, chief, agency, plan} = office
-  await rewordAs(t, chief, auditor, {print: '/audit/risk/print?year=2571'})
+  await editWordingAndAssertAccess(t, chief, auditor, {print: '/audit/risk/print?year=2571'})
   await recordSignedCopy(t, chief.client, auditor.client, '/audit/risk/print?year=2571')
   await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
@@ -77,7 +82,7 @@ test('the memoranda of plans, charter and annual report can be reworded, and get
   const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   const parts = ['overview', 'significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
   await submitLinkedForm(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
-  await issueMemorandum(t, office, report, takeNoteInput)
+  await issueMemorandum(t, office, report, acknowledgeDecisionInput)
 })
 
 test('the audit report and the letters about its findings can be reworded, and accept their signed scans', async (t) => {
@@ -85,32 +90,35 @@ test('the audit report and the letters about its findings can be reworded, and a
   const {auditor, chief, governor, report, address} = office
   const id = await office.issued({severity: 'ร้ายแรง', seriousNotedOn: today})
   const urgent = `/audit/findings/${id}/urgent-report`
-  const assertUrgent = await rewordAs(t, auditor, governor, {from: urgent, print: `${urgent}/print`})
+  const assertUrgent = await editWordingAndAssertAccess(t, auditor, governor, {from: urgent, print: `${urgent}/print`})
   await sendWithScan(t, auditor, urgent, {reportedOn: today, letter: 'มห 1'}, `${urgent}/print`)
   await assertUrgent()
   await office.answers(id)
-  await issueMemorandum(t, office, report, takeNoteInput)
+  await issueMemorandum(t, office, report, acknowledgeDecisionInput)
 
-  const assertCovering = await rewordAs(t, auditor, governor, {from: `${address}/closing`, print: `${report}/letter`})
+  const assertCovering = await editWordingAndAssertAccess(t, auditor, governor, {
+    from: `${address}/closing`,
+    print: `${report}/letter`,
+  })
   const sending = {others: 'สำนักงานคลังจังหวัดมุกดาหาร', letter: 'มห 2', sentOn: today, way: 'letter'}
   const copy = {...sending, others: 'กรมบัญชีกลาง', signerChanges: 'ตัดย่อหน้า'}
   t.is((await auditor.client.post(`${address}/distribution/report`, copy)).status, 422)
   await sendWithScan(t, auditor, `${address}/distribution/report/new`, sending, `${report}/letter`)
   await assertCovering()
   for (const print of [`${address}/follow-up/print`, `/audit/findings/report?from=1/10/2569&to=${today}`]) {
-    await rewordAs(t, chief, auditor, {print})
+    await editWordingAndAssertAccess(t, chief, auditor, {print})
     await recordSignedCopy(t, chief.client, auditor.client, print)
   }
 
   const edition = await office.withdraws(id)
   const editor = await findWordingEditorLink(chief, `${edition}/proposal`)
   t.is((await auditor.client.get(editor)).status, 403)
-  await reword(chief.client, editor, (text) => `${text} โดยด่วน`)
+  await submitEditedWording(chief.client, editor, (text) => `${text} โดยด่วน`)
   const request = await postAccepted(t, chief, `${edition}/proposal`, route)
   await postAccepted(t, governor, `${request}/signature`, approveInput)
   t.regex(await printedText(chief.client, `${request}/print`), /ต่อไป โดยด่วน/)
   const print = `${edition}/print`
-  const assertEdition = await rewordAs(t, auditor, governor, {from: `${edition}/letter`, print})
+  const assertEdition = await editWordingAndAssertAccess(t, auditor, governor, {from: `${edition}/letter`, print})
   const original = originalPath('finding-edition', idFromPath(edition), 2)
   await sendWithScan(t, auditor, original, {letter: 'มห 3', signedOn: today}, print)
   await assertEdition()
@@ -121,10 +129,10 @@ test('the cover letter of a draft report can be printed before it has a number, 
   const office = await engagementOffice(t)
   const {deps, chief, auditor, engagement, agency, people} = office
   t.is((await readPageJson(chief, engagement)).prints[0].href, `${engagement}/notice/print`)
-  for (const {come} of engagementWalkStages.slice(0, 5)) await come(t, office)
+  for (const {come} of engagementLifecycleStages.slice(0, 5)) await come(t, office)
   const from = `${engagement}/draft-report`
   const print = `${engagement}/report/draft-letter`
-  const assertIssued = await rewordAs(t, chief, auditor, {from, print})
+  const assertIssued = await editWordingAndAssertAccess(t, chief, auditor, {from, print})
   t.like(await readPageJson(chief, print), {letter: null, date: null})
   t.regex(await printedText(chief.client, print), /มีข้อตรวจพบ 1 ข้อ.*เบิกค่าเดินทาง/s)
   await sendWithScan(t, chief, from, {onDay: today, letter: 'มห 3', responseDueOn: '14/2/2570'}, print)
@@ -153,9 +161,9 @@ test('a quality report and its letter can be reworded, and show a caveat until t
   const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})
   await submitAllPracticeScores(t, auditor, page, '4')
   await submitAssessmentConclusion(t, chief, page)
-  await issueMemorandum(t, office, page, takeNoteInput)
+  await issueMemorandum(t, office, page, acknowledgeDecisionInput)
   const print = `${page}/letter`
-  const assertIssued = await rewordAs(t, chief, auditor, {from: `${page}/sending`, print})
+  const assertIssued = await editWordingAndAssertAccess(t, chief, auditor, {from: `${page}/sending`, print})
 
   const caveats = () =>
     Array.fromAsync([page, `${page}/print`, print], async (path) =>

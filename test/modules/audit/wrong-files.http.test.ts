@@ -2,13 +2,13 @@ import test from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {scan, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {auditedAgency, findingResponseInput} from '../../support/audit/follow-up.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {workingPaperInput} from '../../support/audit/working-papers.ts'
 
 const files = [{...scan, field: 'files'}]
 
 test('an auditor can delete attachments of a response or progress report, but not the last evidence for a verification', async (t) => {
-  const {auditor, contact, head, issued, rowOf, address, deps} = await auditedAgency(t)
+  const {auditor, contact, head, issued, rowOf, address, deps} = await setUpAuditedAgency(t)
   const id = await issued()
   const page = `/audit/findings/${id}`
   const form = `${page}/agency-files/removal`
@@ -40,7 +40,7 @@ test('an auditor can delete attachments of a response or progress report, but no
 })
 
 test('the team can delete a file from a document request and the receipt stays, but a file used as evidence cannot be deleted', async (t) => {
-  const {auditor, contact, address, bring} = await auditedAgency(t)
+  const {auditor, contact, address, bring} = await setUpAuditedAgency(t)
   await bring({notifiedOn: '2026-11-01'})
   const items = async () => (await readPageJson(auditor, `${address}/requests`)).items
   await resubmitForm(t, auditor, `${address}/requests/new`, {what: 'สัญญา\nทะเบียน', dueOn: '1/2/2570'})

@@ -5,7 +5,7 @@ import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {approveCharter, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
+import {approveCharter, enterPastAssessment, setUpAuditUnitForYearlyDuties} from '../../support/audit/yearly-duties.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
@@ -22,7 +22,7 @@ const statesOf = async (deps: Deps, rule: string, subjectId?: string) =>
   (await checkAndListRuleResults({deps, ...(subjectId && {subjectId})}, rule, {full: true})).map(({state}) => state)
 
 test('a confirmation of independence that names no fiscal year is applied to the oldest overdue year, and can be corrected and withdrawn', async (t) => {
-  const {deps, chief, owner, unit} = await yearlyOffice(t)
+  const {deps, chief, owner, unit} = await setUpAuditUnitForYearlyDuties(t)
   const path = `/audit/units/${unit}/confirmation`
   setToday(deps, '2028-10-05')
   for (const wrong of [{confirmedOn: '2028-10-06'}, {fiscalYear: '2573'}, {fiscalYear: 'x'}])
@@ -38,7 +38,7 @@ test('a confirmation of independence that names no fiscal year is applied to the
 })
 
 test('only the auditor can correct or withdraw their acknowledgement of the code of ethics', async (t) => {
-  const {deps, auditor, owner, auditorId, auditorPage} = await yearlyOffice(t)
+  const {deps, auditor, owner, auditorId, auditorPage} = await setUpAuditUnitForYearlyDuties(t)
   setToday(deps, '2027-10-05')
   await postAccepted(t, auditor, `${auditorPage}/acknowledgement`)
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['late', 'due'])
@@ -53,7 +53,7 @@ test('only the auditor can correct or withdraw their acknowledgement of the code
 })
 
 test('a training record, including one from before the upgrade, counts for the year of its date unless another year is entered', async (t) => {
-  const {deps, chief, owner, auditorId, auditorPage} = await yearlyOffice(t)
+  const {deps, chief, owner, auditorId, auditorPage} = await setUpAuditUnitForYearlyDuties(t)
   setToday(deps, '2027-10-05')
   await postAccepted(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
@@ -67,7 +67,7 @@ test('a training record, including one from before the upgrade, counts for the y
 })
 
 test('an auditor who leaves the unit keeps the breaches of past years and has no further annual duties', async (t) => {
-  const {deps, staff, id, auditorId} = await yearlyOffice(t)
+  const {deps, staff, id, auditorId} = await setUpAuditUnitForYearlyDuties(t)
   setToday(deps, '2027-10-05')
   await runComplianceCheck(deps)
   const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
@@ -84,7 +84,7 @@ test('an auditor who leaves the unit keeps the breaches of past years and has no
 })
 
 test('correcting a charter review updates the compliance result and the date of the charter’s last review', async (t) => {
-  const office = await yearlyOffice(t)
+  const office = await setUpAuditUnitForYearlyDuties(t)
   const {deps, chief, owner} = office
   const rule = 'comptroller-general/charter-reviewed-yearly'
   const charter = await approveCharter(t, office)
@@ -100,7 +100,7 @@ test('correcting a charter review updates the compliance result and the date of 
 })
 
 test('a self-assessment concluded in the following year does not also satisfy that year’s requirement', async (t) => {
-  const {deps, chief, owner} = await yearlyOffice(t)
+  const {deps, chief, owner} = await setUpAuditUnitForYearlyDuties(t)
   const rule = 'internal-auditors/internal-assessment-yearly'
   const assessment = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   await submitAllPracticeScores(t, chief, assessment, '5')
@@ -113,7 +113,7 @@ test('a self-assessment concluded in the following year does not also satisfy th
 })
 
 test('an external assessment that was 82 days late is reported as late, even if it took place before the office began keeping records in Mukda', async (t) => {
-  const {deps, chief} = await yearlyOffice(t)
+  const {deps, chief} = await setUpAuditUnitForYearlyDuties(t)
   t.deepEqual(await statesOf(deps, cycle), ['undecided'])
   await enterPastAssessment(t, chief, '2019-06-30')
   t.deepEqual(await statesOf(deps, cycle), ['undecided', 'due'])
@@ -122,7 +122,7 @@ test('an external assessment that was 82 days late is reported as late, even if 
 })
 
 test('an assessment is checked as of its completion date, even if it is recorded late or an assessor is removed afterwards', async (t) => {
-  const {deps, chief, owner} = await yearlyOffice(t)
+  const {deps, chief, owner} = await setUpAuditUnitForYearlyDuties(t)
   const assessment = await postAccepted(
     t,
     chief,
@@ -147,7 +147,7 @@ test('an assessment is checked as of its completion date, even if it is recorded
 })
 
 test('the ethics acknowledgement and independence confirmation forms state when the next one is due', async (t) => {
-  const {auditor, owner, auditorPage, unit} = await yearlyOffice(t)
+  const {auditor, owner, auditorPage, unit} = await setUpAuditUnitForYearlyDuties(t)
   t.regex(
     (await auditor.client.get(`${auditorPage}/acknowledgement`)).text,
     /วันที่ปัจจุบัน ทั้งนี้ ต้องรับทราบครั้งถัดไปภายใน 12 เดือน/,
@@ -156,7 +156,7 @@ test('the ethics acknowledgement and independence confirmation forms state when 
 })
 
 test('compliance totals omit ethics and training results for years before the first compliance check, even if an earlier release stored breaches', async (t) => {
-  const {deps} = await yearlyOffice(t)
+  const {deps} = await setUpAuditUnitForYearlyDuties(t)
   await runComplianceCheck(deps)
   await runComplianceCheck(deps, {asOf: '2026-09-30'})
   const countedIn = async (year: number) =>

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults} from '../../duties/scenarios.ts'
-import {emptyCommittee} from '../../support/committee/appointments.ts'
-import {meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {setUpEmptyCommittee} from '../../support/committee/appointments.ts'
+import {setUpMeetingWithManualClock} from '../../support/committee/meeting-room.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
 
 test('dissolving a committee keeps the breach for a seat that was not filled in time, and drops the duty to fill a seat that was not yet overdue', async (t) => {
-  const office = await emptyCommittee(t)
+  const office = await setUpEmptyCommittee(t)
   for (const lastDay of ['2026-10-31', '2027-01-10']) await office.end(await office.appoint('elected'), lastDay)
   const states = async () =>
     (await checkAndListRuleResults(office, 'civil-service/vacancy-filled-in-30-days')).map(({state}) => state).sort()
@@ -16,7 +16,7 @@ test('dissolving a committee keeps the breach for a seat that was not filled in 
 })
 
 test('the deadline for appointing a successor is checked against the successor’s corrected start date, not the former member’s end date', async (t) => {
-  const office = await emptyCommittee(t)
+  const office = await setUpEmptyCommittee(t)
   const results = () => checkAndListRuleResults(office, 'civil-service/subcommittee-renewed-in-60-days')
   await office.end(await office.appoint('elected', {toDay: '2026-09-30'}), '2026-10-10')
   t.like(await results(), [{state: 'open'}])
@@ -28,7 +28,7 @@ test('the deadline for appointing a successor is checked against the successor�
 
 /** Minutes of 15 January that were due on 15 February. Today is 20 February. */
 async function minutesAfterDeadline(t: ExecutionContext, {there = 6, typedOn = '2027-01-15'} = {}) {
-  const office = await meetingWithClock(t, [agendaItemInput()], there)
+  const office = await setUpMeetingWithManualClock(t, [agendaItemInput()], there)
   const {deps, post, meeting, committeeId, secretary} = office
   Object.assign(deps.clock, {today: () => typedOn})
   for (const step of ['opening', 'ending', 'minutes']) await post(`${meeting}/${step}`)

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {confirmWithCorrections} from '../../support/committee/meeting-room.ts'
+import {approveMinutesWithCorrections} from '../../support/committee/meeting-room.ts'
 import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {person} from '../../support/people.ts'
-import {withoutReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/replay.ts'
 
 /** All pages and files on which an agenda item could leave a trace. */
 const wherever = (meeting: string, word: string) => [
@@ -176,7 +176,7 @@ test('a member recused from a carried-over item also loses access to it in the e
 
 test('a secretary who is a party to an item cannot see it, and another secretary or the chair manages it', async (t) => {
   const {deps, unitId, meeting, secretary, members, items} = await meetingCalledForToday(t)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const name = 'ให้เลขานุการไปช่วยราชการ'
   const sent = await secretary.post(`${meeting}/items`, agendaItemInput({title: name, parties: 'เลขา ถนัดจด'}))
   t.is(sent.location, meeting)
@@ -220,7 +220,7 @@ test('a secretary who is a party to an item cannot see it, and another secretary
 
 test('a chair who managed an item in place of the secretary loses that permission once the minutes are confirmed', async (t) => {
   const {deps, committeeId, meeting, secretary, members} = await meetingCalledForToday(t)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const [chair] = members
   if (!chair) return t.fail()
   await secretary.post(`${meeting}/items`, agendaItemInput({title: 'ให้เลขานุการไปช่วยราชการ', parties: 'เลขา ถนัดจด'}))
@@ -233,7 +233,7 @@ test('a chair who managed an item in place of the secretary loses that permissio
   await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
   for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
   await postAcceptedForm(t, secretary, `${next}/opening`)
-  await confirmWithCorrections(t, secretary, next)
+  await approveMinutesWithCorrections(t, secretary, next)
   const version = String((await secretary.getJson(`${meeting}/minutes/confirmation`)).json().form.version)
   const confirmation = {meetingId: next.split('/').at(-1) ?? '', version}
   t.is((await chair.client.get(`${meeting}/room`)).status, 200)

@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
+import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
@@ -15,7 +15,7 @@ test('an invitation and a postponement are reworded and printed before they get 
   const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})
   const letter = `${meeting}/invitation`
-  const editor = await rewordFrom(t, `${meeting}/notice`, secretary, member)
+  const editor = await addSentenceViaWordingEditor(t, `${meeting}/notice`, secretary, member)
   t.regex(await printedText(secretary, letter), addedSentence)
   await secretary.upload(`${meeting}/notice`, {letter: 'มห 77', sentOn: '14/1/2570', version: '1'}, scan)
   t.regex(await printedText(secretary, letter), addedSentence)
@@ -26,7 +26,7 @@ test('an invitation and a postponement are reworded and printed before they get 
   await postAcceptedForm(t, secretary, `${meeting}/postponement`, moved)
   t.regex(await printedText(secretary, letter), /นั้น เนื่องจากประธาน/)
   t.notRegex(await printedText(secretary, letter), addedSentence)
-  await rewordFrom(t, letter, secretary, member)
+  await addSentenceViaWordingEditor(t, letter, secretary, member)
   const number = (signedOn: string) =>
     secretary.post(editor.replace('wording', 'originals/3'), {letter: 'มห 78', signedOn, version: '0'})
   t.is((await number('15/1/2570')).status, 422, 'a late letter needs a reason')
@@ -51,7 +51,7 @@ test('a reworded letter about a resolution is archived, and a blank in the resol
   await postAcceptedForm(t, secretary, `/resolutions/${resolution.id}/letters`, input)
   const {id} = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
   const letter = `/resolutions/${resolution.id}/letters/${id}`
-  await rewordFrom(t, letter, secretary, members[0]!.client)
+  await addSentenceViaWordingEditor(t, letter, secretary, members[0]!.client)
   await secretary.upload(letter, {...input, letter: 'มห 79', sentOn: '15/1/2570', version: '1'}, scan)
   t.regex(await printedText(secretary, `${letter}/print`), addedSentence)
   t.is((await secretary.get(`${letter}/print?as=scan`)).status, 200)

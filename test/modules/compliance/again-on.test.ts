@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type {Facts, Rule, Subject} from '#core/rules'
 import {
   type Catalogue,
-  evaluateByClosures,
+  evaluateCompiledRule,
   listRulePeriods,
   loadCatalogue,
   type OfficeParameter,
@@ -145,7 +145,7 @@ const numbers = fc.array(
 function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): string {
   const standing = snapshotFacts(rule.subject, input, day, calendar)
   if (!standing) throw new Error('facts that cannot be')
-  const evaluation = evaluateByClosures(rule, listRulePeriods(rule, own), standing)
+  const evaluation = evaluateCompiledRule(rule, listRulePeriods(rule, own), standing)
   const {outcome, dueOn, nextOn, fingerprint} = evaluation
   return JSON.stringify([outcome, dueOn, nextOn, fingerprint, serializeGrounds(rule, evaluation)])
 }

@@ -2,20 +2,20 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {Facts} from '#core/rules'
 import {
-  allocateActsToYears,
+  createYearlyDutyDateLookup,
   fiscalYearsBetween,
-  intervalOccurrences,
-  type YearlyAct,
-  yearlyDutyDates,
+  groupCompletionsByFiscalYear,
+  listDutyIntervals,
+  type YearlyDutyCompletion,
 } from '#modules/compliance'
-import type {IntervalAct} from '#modules/compliance/calendar-duty/intervals.ts'
+import type {IntervalDutyCompletion} from '#modules/compliance/calendar-duty/intervals.ts'
 import {addDays, addYears, type Day, daysBetween, fiscalYearOf} from '#thai'
 
 const options = {seed: 2570, numRuns: 500}
 const startsOn = '2026-10-01'
 const dayWithin = (min: number, max: number) => fc.integer({min, max}).map((days) => addDays(startsOn, days))
 
-const actOn = (days: fc.Arbitrary<Day>): fc.Arbitrary<YearlyAct> =>
+const actOn = (days: fc.Arbitrary<Day>): fc.Arbitrary<YearlyDutyCompletion> =>
   fc
     .tuple(days, fc.option(fc.nat(3), {freq: 2}))
     .map(([day, ago]) => ({day, forYear: ago === null ? null : fiscalYearOf(day) - ago}))
@@ -60,26 +60,26 @@ function testAllocation<Act>(name: string, {act, dayOf, deadlineAfter, occurrenc
   })
 }
 
-testAllocation<YearlyAct>('fiscal years', {
+testAllocation<YearlyDutyCompletion>('fiscal years', {
   act: actOn,
   dayOf: ({day}) => day,
   deadlineAfter: (day) => addYears(day, 1),
   occurrences(acts, recordsBeginOn, today) {
     const years = fiscalYearsBetween(recordsBeginOn ?? startsOn, today)
-    const datesOf = yearlyDutyDates({acts, recordsBeginOn, today}, years)
+    const datesOf = createYearlyDutyDateLookup({acts, recordsBeginOn, today}, years)
     return years.map((year) => ({key: String(year), facts: datesOf(year)}))
   },
 })
 
 const afterInterval = (day: Day) => addDays(day, 200)
 
-const intervalsOf = (acts: IntervalAct[], recordsBeginOn: Day | null, today: Day) =>
-  intervalOccurrences({startsOn, acts, recordsBeginOn, today, endedOn: null, deadlineAfter: afterInterval})
+const intervalsOf = (acts: IntervalDutyCompletion[], recordsBeginOn: Day | null, today: Day) =>
+  listDutyIntervals({startsOn, acts, recordsBeginOn, today, endedOn: null, deadlineAfter: afterInterval})
 
-const intervalAct = (days: fc.Arbitrary<Day>): fc.Arbitrary<IntervalAct> =>
+const intervalAct = (days: fc.Arbitrary<Day>): fc.Arbitrary<IntervalDutyCompletion> =>
   fc.record({day: days, roundCountsFrom: fc.option(dayWithin(0, 2800), {freq: 2})})
 
-testAllocation<IntervalAct>('intervals', {
+testAllocation<IntervalDutyCompletion>('intervals', {
   act: intervalAct,
   dayOf: ({day}) => day,
   deadlineAfter: afterInterval,
@@ -126,7 +126,7 @@ test('if an overdue period and the current period of a recurring duty are fulfil
 
 test('an action with no stated year fulfils a yearly duty for the year of its date, and only a second action in that year covers a missed year', (t) => {
   const yearsOf = (...days: Day[]) => [
-    ...allocateActsToYears(
+    ...groupCompletionsByFiscalYear(
       days.map((day) => ({day, forYear: null})),
       [2570, 2571, 2572],
     ).keys(),
@@ -136,8 +136,8 @@ test('an action with no stated year fulfils a yearly duty for the year of its da
 })
 
 test('after a yearly duty is skipped, the next deadline runs from the end of the skipped year, unless the duty may have been done before records began', (t) => {
-  const countsFrom = (acts: YearlyAct[]) =>
-    yearlyDutyDates({acts, recordsBeginOn: '2026-10-16', today: '2027-10-20'}, [2570, 2571])(2571).countsFrom
+  const countsFrom = (acts: YearlyDutyCompletion[]) =>
+    createYearlyDutyDateLookup({acts, recordsBeginOn: '2026-10-16', today: '2027-10-20'}, [2570, 2571])(2571).countsFrom
   t.is(countsFrom([{day: '2026-09-21', forYear: 2569}]), '2027-09-30')
   t.is(countsFrom([]), '2026-10-15')
 })

@@ -2,7 +2,7 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {langs, translator} from '#core'
 import {compliance, runComplianceCheck} from '#modules/compliance'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {collectTasks} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
@@ -74,7 +74,7 @@ test('the menu links to compliance only for users who may see other people’s r
 quick(test)('every authority and parameter in the rule library has a label in both languages', (t) => {
   for (const lang of langs) {
     const say = translator(lang)
-    for (const rule of shippedCatalogue({modules}).rules.values()) {
+    for (const rule of loadBuiltInRuleCatalogue({modules}).rules.values()) {
       t.truthy(say(`compliance.authority.${rule.id.split('/')[0]}`))
       for (const version of rule.versions)
         for (const name of Object.keys(version.parameters)) t.truthy(say(`compliance.parameter.${name}`))

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {orNotFound} from '#lib'
-import {engagementResolvingForm} from '#modules/audit/fieldwork/engagement/resolving-forms.ts'
+import {findFormToFixEngagementBreach} from '#modules/audit/fieldwork/engagement/resolving-forms.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
 import {buildResultViewContext} from '#modules/compliance/result-view.ts'
@@ -103,7 +103,7 @@ test('compliance results for an unreviewed working paper and for a referral to t
     ['comptroller-general/obstruction-reported', '', /referrals\/new$/],
   ] as const) {
     const context = {deps, caller: chief.caller, ruleId, unitId: null, occurrence: '', isPast: false}
-    const {href} = (await engagementResolvingForm(idFromPath(address), fact, context)) as {href: string}
+    const {href} = (await findFormToFixEngagementBreach(idFromPath(address), fact, context)) as {href: string}
     t.regex(href, expected)
     await assertOpensForm(t, chief.client, href)
   }

@@ -6,7 +6,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import type {ResultCount} from '#modules/compliance/result.ts'
 import {countVisibleResults, resultCounts} from '#modules/compliance/result-counts.store.ts'
-import {visibleResults} from '#modules/compliance/visible-results.store.ts'
+import {buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
 import {seeded} from '../../support/example.ts'
@@ -47,7 +47,7 @@ test('the shared cached counts match the results that each user may list', async
   const sizes = new Set<number>()
   for (const {account} of demoPeople) {
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
-    const listed = await resultCounts(db, visibleResults(db, deps, ability))
+    const listed = await resultCounts(db, buildVisibleResultsCondition(db, deps, ability))
     t.deepEqual(added(await countVisibleResults(db, deps, ability)), added(listed), account)
     const among = ['breached', 'met', 'not-applicable'] as const
     const some = listed.filter(({outcome}) => among.some((each) => each === outcome))

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {type Deps, systemActor, transact} from '#core'
 import {newId} from '#lib'
-import {compliance, loadRules, runComplianceCheck} from '#modules/compliance'
+import {compliance, loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {testDeps} from '../../support/app.ts'
@@ -107,23 +107,26 @@ test('a burst of changes schedules one check, which evaluates only the changed r
   t.like(await runComplianceCheck(deps), {judged: 12, changed: 3})
 })
 
-onBoth(test)('changing more than five hundred records at once schedules a compliance check of all records of that type', async (t) => {
-  const {deps, unit} = await province(t)
-  const id = await insertCompliantOfficial(deps, unit)
-  const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
-  await transact(deps, caller, async (tx) => {
-    for (let place = 0; place < 501; place++)
-      tx.record({
-        type: 'personnel.official.corrected',
-        subject: 'Official',
-        subjectId: id.slice(0, 22) + String(1000 + place),
-      })
-  })
-  const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
-  t.deepEqual(marks, [{subject: 'official', subjectId: null}])
-  t.like(await runComplianceCheck(deps), {judged: 4, changed: 4})
-  t.deepEqual(await deps.db.selectFrom('checkPending').select('id').execute(), [])
-})
+onBoth(test)(
+  'changing more than five hundred records at once schedules a compliance check of all records of that type',
+  async (t) => {
+    const {deps, unit} = await province(t)
+    const id = await insertCompliantOfficial(deps, unit)
+    const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
+    await transact(deps, caller, async (tx) => {
+      for (let place = 0; place < 501; place++)
+        tx.record({
+          type: 'personnel.official.corrected',
+          subject: 'Official',
+          subjectId: id.slice(0, 22) + String(1000 + place),
+        })
+    })
+    const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
+    t.deepEqual(marks, [{subject: 'official', subjectId: null}])
+    t.like(await runComplianceCheck(deps), {judged: 4, changed: 4})
+    t.deepEqual(await deps.db.selectFrom('checkPending').select('id').execute(), [])
+  },
+)
 
 test('viewing a record or changing an unrelated record schedules no check', async (t) => {
   const {deps, unit} = await province(t)
@@ -206,7 +209,7 @@ test('startup schedules one check and one forecast, because a new release may ha
 
 test('an invalid rule library fails to load with an error that names the file', async (t) => {
   const {deps} = await province(t)
-  const error = await t.throwsAsync(async () => loadRules({...deps, modules: [compliance]}))
+  const error = await t.throwsAsync(async () => loadBuiltInRuleCatalogue({...deps, modules: [compliance]}))
   t.regex(error?.message ?? '', /civil-service\/absence-over-15-days\.json: subject/)
 })
 

@@ -5,7 +5,7 @@ import {countTallies} from '#modules/compliance/statement/statement.ts'
 import {serve} from '../../support/app.ts'
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
 import {changeOfficial, depsWithToday} from './support.ts'
 
@@ -111,7 +111,7 @@ for (const [what, change, expected] of [
   ['signed in October counts only in the new year', {state: 'approved', orderedOn: '2027-10-02'}, [0, 1]],
 ] as const)
   test(`a faulty draft order that is ${what}`, async (t) => {
-    const {deps, hr, official} = await hrDesk(t)
+    const {deps, hr, official} = await setUpPersonnelOrderOffice(t)
     const promotion = {
       kind: 'promote',
       subject: 'เลื่อนข้าราชการ',

@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
-import {forecastReport} from '#modules/compliance'
+import {calculateBreachForecast} from '#modules/compliance'
 import {up} from '../../../migrations/0172-duty-occurrences.ts'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {onBoth} from '../../support/database.ts'
 
 const rule = 'comptroller-general/finding-followed-up'
 
 /** A finding whose follow-ups were due on 11 March and 10 May. */
 async function neglectedFinding(t: ExecutionContext) {
-  const {deps, chief, governor, issued} = await auditedAgency(t)
+  const {deps, chief, governor, issued} = await setUpAuditedAgency(t)
   const id = await issued()
   setToday(deps, '2027-05-20')
   const results = (options?: {full: true}) => checkAndListRuleResults({deps}, rule, options)
@@ -58,31 +58,34 @@ test('a user who may not submit the form that fixes a breach is told which role 
 
 test('the forecast includes a recurring duty’s next deadline even if its earlier deadlines were missed', async (t) => {
   const {deps} = await neglectedFinding(t)
-  t.regex(JSON.stringify(await forecastReport(deps, '2027-08-01', {})), /finding-followed-up[^}]*2027-07-10/)
+  t.regex(JSON.stringify(await calculateBreachForecast(deps, '2027-08-01', {})), /finding-followed-up[^}]*2027-07-10/)
 })
 
-onBoth(test)('a result that was stored before recurring duties had one result per occurrence keeps its URL and its assignee', async (t) => {
-  const {deps, results, read, assignFirst, first} = await neglectedFinding(t)
-  await assignFirst()
-  await deps.db.deleteFrom('ruleResult').where('ruleId', '=', rule).where('occurrence', '<>', '1').execute()
-  for (const table of ['ruleResult', 'resultFollowUp'] as const)
-    await deps.db.updateTable(table).set({occurrence: ''}).where('ruleId', '=', rule).execute()
-  const {id: followUpId} = await deps.db.selectFrom('resultFollowUp').select('id').executeTakeFirstOrThrow()
-  const texts = {ruleTitle: 'ก', recordLabel: 'ข', justification: 'ค', evidence: 'ง', recordedByName: 'จ'}
-  const exception = {id: followUpId, followUpId, unitId: followUpId, approvedOn: '2027-05-20', untilOn: '2027-06-30'}
-  await deps.db
-    .insertInto('resultException')
-    .values({...exception, ...texts, state: 'approved', recordedAt: deps.clock.now()})
-    .execute()
-  await up(deps.db.withoutPlugins())
-  t.is((await results({full: true})).length, 3)
-  const {items} = await read(`/compliance/results?rule=${rule}`)
-  t.like(
-    items.filter(({assignee}: {assignee: string}) => assignee),
-    [{href: first, occurrence: '1', exceptedUntil: '2027-06-30'}],
-  )
-  t.deepEqual(await deps.db.selectFrom('removedBreach').select('id').execute(), [])
-})
+onBoth(test)(
+  'a result that was stored before recurring duties had one result per occurrence keeps its URL and its assignee',
+  async (t) => {
+    const {deps, results, read, assignFirst, first} = await neglectedFinding(t)
+    await assignFirst()
+    await deps.db.deleteFrom('ruleResult').where('ruleId', '=', rule).where('occurrence', '<>', '1').execute()
+    for (const table of ['ruleResult', 'resultFollowUp'] as const)
+      await deps.db.updateTable(table).set({occurrence: ''}).where('ruleId', '=', rule).execute()
+    const {id: followUpId} = await deps.db.selectFrom('resultFollowUp').select('id').executeTakeFirstOrThrow()
+    const texts = {ruleTitle: 'ก', recordLabel: 'ข', justification: 'ค', evidence: 'ง', recordedByName: 'จ'}
+    const exception = {id: followUpId, followUpId, unitId: followUpId, approvedOn: '2027-05-20', untilOn: '2027-06-30'}
+    await deps.db
+      .insertInto('resultException')
+      .values({...exception, ...texts, state: 'approved', recordedAt: deps.clock.now()})
+      .execute()
+    await up(deps.db.withoutPlugins())
+    t.is((await results({full: true})).length, 3)
+    const {items} = await read(`/compliance/results?rule=${rule}`)
+    t.like(
+      items.filter(({assignee}: {assignee: string}) => assignee),
+      [{href: first, occurrence: '1', exceptedUntil: '2027-06-30'}],
+    )
+    t.deepEqual(await deps.db.selectFrom('removedBreach').select('id').execute(), [])
+  },
+)
 
 test('a result found under a rule’s former conditions is not explained with the current wording', async (t) => {
   const {deps, read, first} = await neglectedFinding(t)

@@ -4,7 +4,7 @@ import test from 'ava'
 import {langs, translator} from '#core'
 import {readText} from '#lib'
 import {describeLegalFacts} from '#modules/compliance/legal-source/legal-source.page.ts'
-import {loadLegalFacts, shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
+import {getBuiltInLegalFacts, loadLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
 import {tempFolder} from '../../support/folder.ts'
 
 /**
@@ -28,7 +28,7 @@ function findCodes(text: string): string[] {
   return [...codes].filter((code) => !otherPrefixes.has(code.replace(/-.*/, ''))).sort()
 }
 
-const findUnknownCodes = (text: string) => findCodes(text).filter((code) => !shippedLegalFacts().has(code))
+const findUnknownCodes = (text: string) => findCodes(text).filter((code) => !getBuiltInLegalFacts().has(code))
 
 test('every legal reference code used in the repository exists in the catalogue of legal sources', (t) => {
   const cited = globSync([
@@ -39,7 +39,7 @@ test('every legal reference code used in the repository exists in the catalogue 
     .flatMap((file) => findCodes(readText(file)).map((code) => ({file, code})))
   t.true(new Set(cited.map(({code}) => code)).size > 190)
   t.deepEqual(
-    cited.filter(({code}) => !shippedLegalFacts().has(code)),
+    cited.filter(({code}) => !getBuiltInLegalFacts().has(code)),
     [],
   )
 })
@@ -54,7 +54,7 @@ test('the scan for legal reference codes reports unknown codes in every notation
 
 test('every summary of a legal provision contains the same numbers in Thai and English, and can be displayed in both languages', (t) => {
   const findNumbers = (text: string) => [...new Set(text.match(/\d+(?:[.,]\d+)*/g))].sort()
-  for (const {code, statement} of shippedLegalFacts().values()) {
+  for (const {code, statement} of getBuiltInLegalFacts().values()) {
     t.deepEqual(findNumbers(statement.th), findNumbers(statement.en), code)
     for (const lang of langs) t.is(describeLegalFacts(code, {lang, t: translator(lang)})[0]?.statement, statement[lang])
   }

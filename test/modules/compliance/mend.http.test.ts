@@ -5,7 +5,7 @@ import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
-import {withoutReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/replay.ts'
 
 const readers = [
   'governor',
@@ -29,7 +29,7 @@ onceOf(test)(
   'every result that needs action links to a page that its reader can open, or says who can act',
   async (t) => {
     const {deps, rows} = await checked(t)
-    withoutReplay(deps)
+    disablePermissionReplay(deps)
     const nobody = await serve(t, deps)
     const open = rows.filter(({outcome}) => actionableOutcomes.includes(outcome))
     const samples = [

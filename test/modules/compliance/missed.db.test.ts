@@ -4,7 +4,7 @@ import {migrate} from '#core'
 import {evalRule} from '#core/rules/engine'
 import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {serve, testDeps} from '../../support/app.ts'
@@ -12,7 +12,7 @@ import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {earlyFormats, longJobs, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {earlyFormats, longJobs, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const breach = 'ไม่เป็นไปตามเกณฑ์'
@@ -98,12 +98,12 @@ test('the workbook, checks of earlier dates and a result’s history also mark d
 quick(test)('the command line reports the failure of a good-practice rule with the outcome "missed"', async (t) => {
   const facts = {agencyReceivedOn: '2027-01-01', agencyReportedOn: null}
   const question = {rule: 'interior/agency-reports-in-15-days', asOf: '2027-01-17', facts}
-  const {output} = await evalRule(shippedCatalogue({modules}), question, ({key}) => key)
+  const {output} = await evalRule(loadBuiltInRuleCatalogue({modules}), question, ({key}) => key)
   t.like(output, {outcome: 'breached', missed: true})
 })
 
 quick(test)('citations have the clause, certainty and start date that their sources support', (t) => {
-  const {rules} = shippedCatalogue({modules})
+  const {rules} = loadBuiltInRuleCatalogue({modules})
   const citation = (id: string) => rules.get(id)?.citation
   for (const rule of rules.values()) if (rule.id.startsWith('interior/')) t.not(rule.citation.certainty, 'confirmed')
   t.is(citation('comptroller-general/internal-control-forms-complete')?.clause, 'ข้อ 8')
@@ -115,7 +115,7 @@ quick(test)('citations have the clause, certainty and start date that their sour
 
 for (const format of earlyFormats)
   test(`results stored in format ${format} are recalculated at the first startup`, async (t) => {
-    const db = await releasedDatabase(t, format)
+    const db = await openReleasedDatabase(t, format)
     const old = await db
       .selectFrom('ruleResult')
       .select(['id', 'subjectId'])
@@ -135,7 +135,7 @@ for (const format of earlyFormats)
   })
 
 test('the migration sets the "missed" flag on past results that failed only a good-practice rule or an office-defined deadline', async (t) => {
-  const db = await releasedDatabase(t, 2)
+  const db = await openReleasedDatabase(t, 2)
   const gift = (inTime: boolean) => [['reportedOn', 'onOrBefore', '2026-01-31', '2026-01-03', inTime]]
   const past = [
     ['interior/agency-reports-in-15-days', [], 1],

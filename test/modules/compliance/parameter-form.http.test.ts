@@ -2,13 +2,13 @@ import test from 'ava'
 import {parseHtmlForms} from '../../compare/html.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 
 const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/numbers'
 
 test('a rule’s parameter can be changed for the first time by submitting its form as rendered', async (t) => {
   const deps = await testDeps(t)
-  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const head = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   async function rendered() {
     const form = parseHtmlForms((await head.get(path)).text, path).find(({action}) => action === path)

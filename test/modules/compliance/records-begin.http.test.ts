@@ -16,9 +16,9 @@ import {holidayCalendar} from '#services/settings'
 import {generatedHeadings, generateOfficials} from '../../../bench/officials-generator.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
 
 const breached = async ({db}: Deps) =>
@@ -29,7 +29,7 @@ const breached = async ({db}: Deps) =>
 const independence = 'internal-auditors/independence-confirmed-yearly'
 
 test('a new province that starts in January with 400 officials and an audit unit has no breaches for a year', async (t) => {
-  const {deps, as, start, addUnits} = await newOffice(t)
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t)
   await start()
   const {units, named} = await addUnits()
   const rows = generateOfficials(400, units)
@@ -51,7 +51,7 @@ test('a new province that starts in January with 400 officials and an audit unit
 })
 
 test('a module’s own start date for record keeping overrides the office-wide start date', async (t) => {
-  const {deps, start, addUnits} = await newOffice(t)
+  const {deps, start, addUnits} = await setUpEmptyInstallation(t)
   await start()
   await addUnits()
   await runJobs(deps)
@@ -101,7 +101,7 @@ test('a result that lacks only a holiday table links to the holiday form, or say
       ruleId: rule.id,
     } as Parameters<typeof findResultRemedy>[3])
   t.is((await remedyWith(await consoleCaller(deps))).mend?.href, '/settings/holidays/years/new?year=2578')
-  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const {caller} = await person(deps, {roles: ['chief-auditor'], unitId})
   t.regex((await remedyWith(caller)).ask ?? '', /ตารางวันหยุดราชการ/)
 })

@@ -4,15 +4,15 @@ import {ruleSchema} from '#core/rules'
 import {newId} from '#lib'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import type {RuleEdit} from '#modules/compliance/change/change.ts'
-import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 import {releasedFormats} from '../../support/released-formats.ts'
-import {releasedRules} from '../../support/released-rules.ts'
+import {loadReleasedRules} from '../../support/released-rules.ts'
 import {setUpComplianceOffice} from './law-office.ts'
 
 const independence = 'internal-auditors/independence-confirmed-yearly'
 const monthlyReport = 'interior/monthly-report-sent'
 const charter = 'comptroller-general/charter-reviewed-yearly'
-const {rules} = releasedRules(3)
+const {rules} = loadReleasedRules(3)
 
 /**
  * Returns a rule as it was exported by the release that used data format 3, optionally with different parameter values.
@@ -73,7 +73,7 @@ for (const format of releasedFormats.filter((each) => each >= 3))
   test.serial(
     `format ${format}: approved rule imports, parameter changes and added rules still apply after the upgrade`,
     async (t) => {
-      const db = await releasedDatabase(t, format)
+      const db = await openReleasedDatabase(t, format)
       await storeApprovedChange(db, independence, {kind: 'import', ...exportedRule(independence, {months: 2})})
       await storeApprovedChange(db, monthlyReport, {kind: 'import', ...exportedRule(monthlyReport, {days: 20})})
       const {title, remedy} = exportedRule(charter).file

@@ -4,12 +4,12 @@ import {assertOpensForm, createLinkedForm} from '../../duties/linked-form.ts'
 import {rows} from '../../duties/rows/performance.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import type {Client} from '../../support/app.ts'
-import {employeeRound} from '../../support/salary/ordered-round.ts'
+import {setUpEmployeeWageRound} from '../../support/salary/ordered-round.ts'
 
 const readResult = async (reader: Client, id?: string) => (await reader.getJson(`/compliance/results/${id}`)).json()
 
 test('the compliance result for a pay rise order links to the order’s next step, with different forms for the signer and for HR staff', async (t) => {
-  const office = await employeeRound(t)
+  const office = await setUpEmployeeWageRound(t)
   const {deps, hr, governor} = office
   setToday(deps, '2026-12-30')
   const [result] = await checkAndListRuleResults(office, 'civil-service/employee-rise-ordered')

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Certainty} from '#core/rules'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {type LegalFact, shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
+import {getBuiltInLegalFacts, type LegalFact} from '#modules/compliance/legal-source/legal-source.ts'
 
 /**
  * Maps a rule's certainty level (how well it is verified against the law) to the levels allowed for the legal
@@ -30,22 +30,24 @@ const explained: Record<string, string> = {
 }
 
 test('no rule is marked as better verified than a legal provision that it cites, unless it is listed as an exception', (t) => {
-  const weakerFacts = [...shippedCatalogue({modules}).rules.values()].flatMap(({id, citation}) =>
+  const weakerFacts = [...loadBuiltInRuleCatalogue({modules}).rules.values()].flatMap(({id, citation}) =>
     [citation.fact]
       .flat()
-      .filter((code) => supportedBy[citation.certainty]?.includes(shippedLegalFacts().get(code)!.certainty) === false)
+      .filter(
+        (code) => supportedBy[citation.certainty]?.includes(getBuiltInLegalFacts().get(code)!.certainty) === false,
+      )
       .map((code) => `${id} ${code}`),
   )
   t.deepEqual(weakerFacts.sort(), Object.keys(explained).sort())
 })
 
 test('a rule marked as verified against the legal text cites at least one fully verified provision', (t) => {
-  const confirmed = [...shippedCatalogue({modules}).rules.values()].filter(
+  const confirmed = [...loadBuiltInRuleCatalogue({modules}).rules.values()].filter(
     ({citation}) => citation.certainty === 'confirmed',
   )
   t.true(confirmed.length > 10)
   const unsupported = confirmed.filter(
-    ({citation}) => ![citation.fact].flat().some((code) => shippedLegalFacts().get(code)?.certainty === 'confirmed'),
+    ({citation}) => ![citation.fact].flat().some((code) => getBuiltInLegalFacts().get(code)?.certainty === 'confirmed'),
   )
   t.deepEqual(
     unsupported.map(({id}) => id),

@@ -2,11 +2,11 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {breachState, formatFactValue, formatResultSentence, listRuleComparisons} from '#core/rules'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {shippedCalendar} from '#thai'
 
 test('an explanation states the finding’s due date even though the rule has no deadline of its own', async (t) => {
-  const catalogue = shippedCatalogue({modules})
+  const catalogue = loadBuiltInRuleCatalogue({modules})
   const rule = catalogue.rules.get('internal-auditors/finding-five-parts')
   if (!rule) return t.fail('no such rule')
   const parts = ['hasCriteria', 'hasCondition', 'hasCause', 'hasEffect', 'hasRecommendation', 'ownerNamed']
@@ -25,7 +25,7 @@ test('an explanation states the finding’s due date even though the rule has no
 })
 
 test('for every built-in rule example of a duty done late, the explanation states the date on which it was done, in both languages', async (t) => {
-  const catalogue = shippedCatalogue({modules})
+  const catalogue = loadBuiltInRuleCatalogue({modules})
   const undated: string[] = []
   let lateCases = 0
   for (const rule of catalogue.rules.values())

@@ -2,10 +2,10 @@ import type {Insertable} from 'kysely'
 import {type Deps, systemActor, transact} from '#core'
 import type {Rule} from '#core/rules'
 import {fixedDateClock, newId} from '#lib'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
-import {officialIndex} from '#services/accounts'
+import {officialSearchIndex} from '#services/accounts'
 
 /** Inserts an agency under `parentId`, or a province if there is no parent, and returns its ID. */
 export async function insertProvinceOrAgency(
@@ -80,8 +80,8 @@ export async function insertCompliantOfficial(
     .values({...row, ...own})
     .execute()
   await deps.db.transaction().execute(async (db) => {
-    await officialIndex.note(db, own.shelf ?? row.shelf, own.searchText ?? row.searchText)
-    await officialIndex.write({db})
+    await officialSearchIndex.note(db, own.shelf ?? row.shelf, own.searchText ?? row.searchText)
+    await officialSearchIndex.write({db})
   })
   return id
 }
@@ -101,7 +101,7 @@ export const depsWithToday = (deps: Deps, day: string): Deps => ({...deps, clock
 /** Returns a copy of `deps` whose rule library lacks the rule with this ID. */
 export function depsWithoutRule(deps: Deps, id: string): Deps {
   const modules = [...deps.modules]
-  const {rules} = shippedCatalogue({modules})
+  const {rules} = loadBuiltInRuleCatalogue({modules})
   ;(rules as Map<string, Rule>).delete(id)
   return {...deps, modules}
 }

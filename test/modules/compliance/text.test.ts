@@ -2,14 +2,17 @@ import test from 'ava'
 import {listRuleComparisons} from '#core/rules'
 import {loadCatalogue} from '#core/rules/engine'
 import {type ConditionText, describeCondition} from '#modules/compliance/text.ts'
-import {buildTestCatalogue, plainSentences} from '../../core/rules/engine/matter.ts'
+import {buildTestCatalogue, minimalOutcomeMessages} from '../../core/rules/engine/matter.ts'
 import {allRuleSubjects} from '../../support/compliance/subjects.ts'
 
 test('a condition that uses `dayBefore` is described in Thai and English', (t) => {
   const requires = {
     all: [{fact: 'answeredOn', operator: 'onOrBefore', value: {fact: 'dayBefore', params: {day: 'receivedOn'}}}],
   }
-  const catalogue = buildTestCatalogue({requires, parameters: {}, settings: [], dueOn: undefined}, plainSentences)
+  const catalogue = buildTestCatalogue(
+    {requires, parameters: {}, settings: [], dueOn: undefined},
+    minimalOutcomeMessages,
+  )
   const rule = catalogue.rules.get('interior/answered')!
   const [leaf] = listRuleComparisons(rule.versions[0]!.requires)
   const said = (['th', 'en'] as const).map((lang) => describeCondition(leaf!, {rule, parameters: {}, lang}).text)

@@ -9,10 +9,10 @@ import {
   submitControlForm,
 } from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
-import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
-import {paperSignatureActions} from '../../support/services/pen.ts'
-import {watchWrites} from '../../support/trail-gaps.ts'
+import {createPaperSignatureActions} from '../../support/services/pen.ts'
+import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}
 const reason = 'พิมพ์ผิด'
@@ -24,9 +24,18 @@ async function officeOf(t: ExecutionContext) {
   const record = async (path: string, fields = {}) =>
     (await sendWithScan(client, `${path}/from-paper`, {...paper, ...fields})).status
   const correct = async (path: string, doneOn: string) =>
-    (await sendWithScan(client, (await readLastPaperAct(client, path)).correct, {...paper, doneOn, reason}, [])).status
+    (
+      await sendWithScan(
+        client,
+        (
+          await readLastActionSignedOnPaper(client, path)
+        ).correct,
+        {...paper, doneOn, reason},
+        [],
+      )
+    ).status
   const withdraw = async (path: string) =>
-    (await sendWithScan(client, (await readLastPaperAct(client, path)).withdraw, {reason}, [])).status
+    (await sendWithScan(client, (await readLastActionSignedOnPaper(client, path)).withdraw, {reason}, [])).status
   return {...office, second: audit.chief, governorId: audit.governor.accountId, record, correct, withdraw}
 }
 
@@ -86,43 +95,46 @@ test('a risk plan that was approved on paper takes effect on its approval date, 
   t.deepEqual([await record(plan), await withdraw(plan)], [409, 409])
   await send(secretary, `${plan}/proposal`, {route: 'governor'})
   const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
-  await paperSignatureActions(t, secretary.client, `/decisions/${id}`, governorId).record(
+  await createPaperSignatureActions(t, secretary.client, `/decisions/${id}`, governorId).record(
     'approve',
     '25/1/2570',
     second.client,
   )
 })
 
-onceOf(test)('amending a signed control report keeps both versions, and the deadline is checked against the date on which the first was sent', async (t) => {
-  const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
-  const {report, reviewed, merge, review} = await call()
-  const found = await watchWrites(deps)
-  async function signAndSend() {
-    await decide(await send(secretary, `${report}/proposal`), 'sign')
-    await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
-  }
-  const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
-  await reviewed()
-  t.is((await submitControlForm(secretary, `${report}/revision`, {reason})).status, 409)
-  await signAndSend()
-  await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
-  const first = await judged()
-  t.is((await submitControlForm(auditor, `${report}/revision`, {reason})).status, 403)
-  for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
-    await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
-    await merge({addressee})
-    t.deepEqual(await judged(), first)
-    t.is((await submitControlForm(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
-    t.is(await record(report), 422, 'not before the first was signed')
-    await review()
+onceOf(test)(
+  'amending a signed control report keeps both versions, and the deadline is checked against the date on which the first was sent',
+  async (t) => {
+    const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
+    const {report, reviewed, merge, review} = await call()
+    const found = await watchForAuditTrailGaps(deps)
+    async function signAndSend() {
+      await decide(await send(secretary, `${report}/proposal`), 'sign')
+      await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
+    }
+    const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
+    await reviewed()
+    t.is((await submitControlForm(secretary, `${report}/revision`, {reason})).status, 409)
     await signAndSend()
-  }
-  t.deepEqual(await judged(), first)
-  t.is((await readControlPage(secretary, report)).papers.length, 3)
-  t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
-  t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
-  t.deepEqual(found().unread, [])
-})
+    await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
+    const first = await judged()
+    t.is((await submitControlForm(auditor, `${report}/revision`, {reason})).status, 403)
+    for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
+      await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
+      await merge({addressee})
+      t.deepEqual(await judged(), first)
+      t.is((await submitControlForm(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
+      t.is(await record(report), 422, 'not before the first was signed')
+      await review()
+      await signAndSend()
+    }
+    t.deepEqual(await judged(), first)
+    t.is((await readControlPage(secretary, report)).papers.length, 3)
+    t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
+    t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
+    t.deepEqual(found().unread, [])
+  },
+)
 
 onceOf(test)(
   'an amendment can be discarded to restore the signed report, until the auditors review it again',
@@ -142,7 +154,7 @@ onceOf(test)(
     await decide(await send(secretary, `${report}/proposal`), 'sign')
     await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
     const {version: _, ...signed} = await stored('controlReport')
-    const found = await watchWrites(deps)
+    const found = await watchForAuditTrailGaps(deps)
     await amend()
     t.is(await drop(auditor), 403)
     await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {controlOfficeOnPaper, plannedRiskInput} from '../../support/control/paper-year.ts'
-import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {plannedRiskInput, setUpRiskPlanForPaperSigning} from '../../support/control/paper-year.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 test('for a control report signed on paper, the rule that requires all forms stays undecided until the forms are recorded', async (t) => {
-  const office = await controlOfficeOnPaper(t)
+  const office = await setUpRiskPlanForPaperSigning(t)
   await office.send(`${await office.signedReport()}/sending`, {letter: 'มห 1', sentOn: '2026-11-25'})
   t.like(await checkAndListRuleResults(office, 'comptroller-general/internal-control-forms-complete'), [
     {state: 'undecided'},
@@ -12,7 +12,7 @@ test('for a control report signed on paper, the rule that requires all forms sta
 })
 
 test('a risk plan that was approved late is shown as done late, not as outstanding, while the report on the plan is not yet due', async (t) => {
-  const office = await controlOfficeOnPaper(t)
+  const office = await setUpRiskPlanForPaperSigning(t)
   setToday(office.deps, '2027-01-15')
   await office.send(`${office.plan}/risks/new`, plannedRiskInput)
   await office.sign(office.plan, '2027-01-05')
@@ -22,7 +22,7 @@ test('a risk plan that was approved late is shown as done late, not as outstandi
 })
 
 test('a risk report that was signed on paper can be corrected, and withdrawing it returns the risk plan to the approved status', async (t) => {
-  const {deps, owner, plan, send, sign, recordResult} = await controlOfficeOnPaper(t)
+  const {deps, owner, plan, send, sign, recordResult} = await setUpRiskPlanForPaperSigning(t)
   const stored = () =>
     deps.db
       .selectFrom('riskPlan')
@@ -33,7 +33,7 @@ test('a risk report that was signed on paper can be corrected, and withdrawing i
   const approved = await stored()
   await recordResult()
   await sign(`${plan}/results`, '2026-11-20')
-  const {correct, withdraw} = await readLastPaperAct(owner, plan)
+  const {correct, withdraw} = await readLastActionSignedOnPaper(owner, plan)
   const fields = {signer: 'นายสมชาย ใจดี', reason: 'พิมพ์ผิด'}
   t.is((await sendWithScan(owner, correct, {...fields, doneOn: '2026-10-04'}, [])).status, 422)
   t.is((await sendWithScan(owner, correct, {...fields, doneOn: '2026-11-10'}, [])).status, 303)

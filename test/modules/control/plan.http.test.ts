@@ -1,7 +1,7 @@
 import test from 'ava'
 import {can, type Role} from '#core'
 import {findRootUnitId} from '#modules/compliance'
-import {planDuty} from '#modules/control/rule-subject.ts'
+import {yearlyRiskPlanDuty} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {controlOffice, readControlSection, submitControlForm} from '../../support/control/control.ts'
 import {person} from '../../support/people.ts'
@@ -37,7 +37,7 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   await decide(await send(secretary, `${plan}/results`), 'note')
   t.regex((await live('corruption-risk-report', 2570)) ?? '', /หมุนเวียนแล้ว","ต่ำ \(1 × 4 = 4\)/)
   t.regex((await auditor.client.get(`${plan}/results/print`)).text, /หมุนเวียนแล้ว.*\(ผู้ว่า\)/s)
-  const [judged] = await planDuty.facts(deps, {after: null, limit: 5})
+  const [judged] = await yearlyRiskPlanDuty.facts(deps, {after: null, limit: 5})
   t.deepEqual(judged?.facts, {
     plannedOn: '2027-01-15',
     fiscalYearStartsOn: '2026-10-01',

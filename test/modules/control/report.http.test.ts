@@ -132,18 +132,21 @@ test('the internal control certificate (form Por Kor 1) states management’s ve
   t.regex(await certificate(), /ของหน่วยงานยังไม่เพียงพอตาม.*ยังไม่แบ่งแยกหน้าที่.*\(ผู้ว่า\)/s)
 })
 
-onceOf(test)('text from an agency’s late assessment is suggested the next time the secretary consolidates the assessments', async (t) => {
-  const {call, secretary} = await officeOf(t)
-  const {report, reviewed, second} = await call()
-  await reviewed()
-  await second.write()
-  await second.submit()
-  const {environment} = (await readControlPage(secretary, `${report}/merge`)).form.fields
-  t.is(
-    environment.value,
-    `${controlComponentsInput.environment}\n${agencyNames[1]}: ${controlComponentsInput.environment}`,
-  )
-})
+onceOf(test)(
+  'text from an agency’s late assessment is suggested the next time the secretary consolidates the assessments',
+  async (t) => {
+    const {call, secretary} = await officeOf(t)
+    const {report, reviewed, second} = await call()
+    await reviewed()
+    await second.write()
+    await second.submit()
+    const {environment} = (await readControlPage(secretary, `${report}/merge`)).form.fields
+    t.is(
+      environment.value,
+      `${controlComponentsInput.environment}\n${agencyNames[1]}: ${controlComponentsInput.environment}`,
+    )
+  },
+)
 
 onceOf(test)(
   'every page that shows a Por Kor form warns, outside the printed sheet, that its wording is unverified',

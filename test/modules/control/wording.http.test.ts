@@ -5,13 +5,13 @@ import {auditOffice} from '../../support/audit/audit-office.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {controlOffice, readControlSection} from '../../support/control/control.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
+import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('all three internal control approval requests keep the secretary’s edited wording when they are decided', async (t) => {
   const {deps, secretary, auditor, send, decide, call} = await controlOffice(t, await auditOffice(t))
   async function rewordAndDecide(form: string, outcome: string) {
-    await rewordFrom(t, form, secretary.client, auditor.client)
+    await addSentenceViaWordingEditor(t, form, secretary.client, auditor.client)
     const request = await send(secretary, form)
     await decide(request, outcome)
     t.regex(await printedText(secretary.client, `${request}/print`), addedSentence)

@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
-import {linkActNames} from '#modules/damrongtham/link/entry.ts'
-import type {LinkActName} from '#modules/damrongtham/link/tables.ts'
-import {mattersToEvaluate} from '#modules/damrongtham/notification/notification.store.ts'
+import {referralEntryTypeNames} from '#modules/damrongtham/link/entry.ts'
+import type {ReferralEntryTypeName} from '#modules/damrongtham/link/tables.ts'
+import {loadMattersForRuleCheck} from '#modules/damrongtham/notification/notification.store.ts'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {yearReportPeriod} from '#modules/damrongtham/report/report.ts'
-import {villager} from '../../support/damrongtham/centre.ts'
+import {samplePetitioner} from '../../support/damrongtham/centre.ts'
 import {
   centreCorrectionReason,
   listRejectedCorrectionFields,
   postCorrectionJson,
   submitAndConfirm,
 } from '../../support/damrongtham/centre-corrections.ts'
-import {linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 async function office(t: ExecutionContext) {
-  const centre = await linkOffice(t)
+  const centre = await setUpReferralOffice(t)
   return {...centre, ...(await setUpPetitionPortals(t, centre))}
 }
 
@@ -25,7 +25,7 @@ const typed = {what: 'สะพานขาด', channel: 'มาด้วยต
 const photo = {field: 'files', name: 'ผิด.png', bytes: sampleFileBytes.png}
 
 test('a receipt date that is a year in the past requires confirmation even in a new office, and correcting its year renumbers the petition', async (t) => {
-  const {start, addUnits, as, deps} = await newOffice(t)
+  const {start, addUnits, as, deps} = await setUpEmptyInstallation(t)
   await start({modules: ['damrongtham', 'integrity', 'committee']})
   const officer = await as('centre-officer', (await addUnits()).named('จังหวัดยโสธร').id)
   const enter = (confirmed: string) =>
@@ -78,7 +78,7 @@ test('an unsigned letter is returned when the receipt date that it cites is corr
 test('a withdrawn notification disappears from all its petitioners’ pages, and notification is due again', async (t) => {
   const {sorted, matter: enter, officer, governor, take, follow, rowOf} = await office(t)
   const matter = await sorted()
-  const other = await enter({}, {...villager, name: 'นายสมปอง ทองดี', phone: null})
+  const other = await enter({}, {...samplePetitioner, name: 'นายสมปอง ทองดี', phone: null})
   await take(matter, 'joining', {ids: [other.id]})
   await take(matter, 'telling', {what: 'result', way: 'letter', words: 'หนี้ของท่านได้รับการพักชำระ', letter: 'มห 1/11'})
   await take(other, 'parting', {reason: centreCorrectionReason})
@@ -145,7 +145,7 @@ test('a petition withdrawn as a mistake is excluded from statistics and complian
   t.is((await postCorrectionJson(officer, path)).status, 403)
   await submitAndConfirm(t, head, path)
   t.is((await follow(matter.code)).progress, 'mistaken')
-  t.deepEqual(await mattersToEvaluate(deps.db, {ids: [matter.id]}), [])
+  t.deepEqual(await loadMattersForRuleCheck(deps.db, {ids: [matter.id]}), [])
   t.deepEqual(
     await countMatters(deps.db, {provinceId: (await link.row()).unitId}, yearReportPeriod(2570, '2027-01-31')),
     [],
@@ -161,7 +161,7 @@ test('a petition withdrawn as a mistake is excluded from statistics and complian
  * For each type of entry on a referral to an agency, the entries that the test must record first. The value is null for
  * revealing the informant's name, which cannot be undone.
  */
-const before: Record<LinkActName, LinkActName[] | null> = {
+const before: Record<ReferralEntryTypeName, ReferralEntryTypeName[] | null> = {
   receipt: [],
   progress: ['receipt'],
   answer: ['answer', 'more'],
@@ -176,7 +176,7 @@ const before: Record<LinkActName, LinkActName[] | null> = {
 
 test('every type of referral entry can be corrected, and withdrawing it restores the referral and the matter', async (t) => {
   const {sorted, head} = await office(t)
-  for (const name of linkActNames) {
+  for (const name of referralEntryTypeNames) {
     const matter = await sorted({mayShare: Number(name === 'revealed')})
     const link = await matter.sent()
     for (const earlier of before[name] ?? []) await link.act(head, earlier, {words: 'ก่อน'})
@@ -238,7 +238,9 @@ test('a corrected referral entry cannot name a secret petitioner, and an ended r
   await first.act(officer, 'ended', {words: 'เรียกคืน'})
   const second = await matter.sent()
   const [{correct, withdraw}] = (await first.page()).entries
-  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {words: `${villager.name} ถอนเรื่อง`}), ['words'])
+  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {words: `${samplePetitioner.name} ถอนเรื่อง`}), [
+    'words',
+  ])
   t.is((await postCorrectionJson(officer, withdraw)).status, 409)
   for (const name of ['answer', 'accepted']) await second.act(officer, name, {words: 'เสร็จ'})
   await take(matter, 'closing', {outcome: 'solved', words: 'เสร็จ'}, head)

@@ -5,11 +5,11 @@ import {checkAndListRuleResults} from '../../duties/scenarios.ts'
 import {submitAndConfirm} from '../../support/damrongtham/centre-corrections.ts'
 import {loadCounterDueDates} from '../../support/damrongtham/counter.ts'
 import {
-  consumerDispute,
-  consumerSheet,
-  permissionRequest,
-  sentLetter,
-  triagedMatter,
+  consumerComplaintInput,
+  setUpConsumerDispute,
+  setUpPermitApplication,
+  setUpSentReferralLetter,
+  setUpTriagedPetition,
 } from '../../support/damrongtham/duties.ts'
 
 const reminderRule = 'interior/silent-agency-reminded'
@@ -23,7 +23,7 @@ const states = async (office: RuleScenario, rule: string) =>
     .filter((state) => state !== 'not-applicable')
 
 test('each reminder keeps its compliance result after a progress report and after the answer', async (t) => {
-  const office = await sentLetter(t)
+  const office = await setUpSentReferralLetter(t)
   const {link, night, on, contact, owner} = office
   t.deepEqual(await states(office, reminderRule), [])
   await night('2027-02-15')
@@ -39,7 +39,7 @@ test('each reminder keeps its compliance result after a progress report and afte
 })
 
 test('an overdue answer stays a breach unless the referral was withdrawn by its due date', async (t) => {
-  const office = await sentLetter(t)
+  const office = await setUpSentReferralLetter(t)
   const {link, on, owner} = office
   on('2027-02-07')
   await link.act(owner, 'ended', {words: 'ศูนย์ดำเนินการเอง'})
@@ -52,7 +52,7 @@ test('an overdue answer stays a breach unless the referral was withdrawn by its 
 })
 
 test('neither a merge nor a late withdrawal removes the breach of an overdue reply to the petitioner', async (t) => {
-  const office = await triagedMatter(t)
+  const office = await setUpTriagedPetition(t)
   const {matter, on, sorted} = office
   const situation = {...office, subjectId: matter.id}
   on('2027-01-20')
@@ -65,7 +65,7 @@ test('neither a merge nor a late withdrawal removes the breach of an overdue rep
 })
 
 test('solving a petition that should have gone to HR breaches the routing rule if the centre gave no reason for keeping it', async (t) => {
-  const office = await triagedMatter(t)
+  const office = await setUpTriagedPetition(t)
   await office.matter.put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
   t.deepEqual(await states(office, 'interior/complaint-routed'), ['met'])
   await office.matter.put({topic: 'การใช้อำนาจของเจ้าหน้าที่รัฐ'})
@@ -73,7 +73,7 @@ test('solving a petition that should have gone to HR breaches the routing rule i
 })
 
 test('notices to a consumer without a date are on time only if the dispute form was saved in time, and the date can be added after closure', async (t) => {
-  const office = await consumerDispute(t)
+  const office = await setUpConsumerDispute(t)
   const {deps, matter, on, take} = office
   const savedAt = (recordedAt: string) =>
     deps.db
@@ -91,15 +91,15 @@ test('notices to a consumer without a date are on time only if the dispute form 
 })
 
 test('saving a consumer dispute form without the date on which the consumer was given the required notices keeps the recorded date', async (t) => {
-  const office = await consumerDispute(t)
+  const office = await setUpConsumerDispute(t)
   office.on('2027-02-01')
-  await office.take('sheet', {...consumerSheet, notices: [...consumerNotices], noticesToldOn: '2027-01-20'})
-  await office.take('sheet', {...consumerSheet, notices: [...consumerNotices]})
+  await office.take('sheet', {...consumerComplaintInput, notices: [...consumerNotices], noticesToldOn: '2027-01-20'})
+  await office.take('sheet', {...consumerComplaintInput, notices: [...consumerNotices]})
   t.deepEqual(await states(office, noticeRule), ['late'])
 })
 
 test('a second mediation meeting that was held in time can be recorded after the mediation period', async (t) => {
-  const office = await consumerDispute(t, 'again')
+  const office = await setUpConsumerDispute(t, 'again')
   office.on('2027-04-14')
   await office.take('invitation', {plannedOn: '2027-04-07', beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'})
   await office.take('record', {heldOn: '2027-04-07', present: 'สองฝ่าย', result: 'failed'})
@@ -107,7 +107,7 @@ test('a second mediation meeting that was held in time can be recorded after the
 })
 
 test('an overdue letter explaining a permit’s delay stays a task until the application is decided, and can be recorded after the decision', async (t) => {
-  const office = await permissionRequest(t)
+  const office = await setUpPermitApplication(t)
   const {deps, on, take} = office
   on('2027-02-14')
   await take('delay', {why: 'รอตรวจสถานที่', explainedOn: '2027-02-14'})

@@ -6,15 +6,15 @@ import {petitionerNotifications} from '#modules/damrongtham/notification/notific
 import {readFileName, readWholeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {up} from '../../../migrations/0094-protect-petitioners.ts'
-import {linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {jpeg, maker, pdf} from '../../support/files-with-metadata.ts'
-import {earlyFormats, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {earlyFormats, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
 
 test('the upgrade separates petitioners’ data in previously merged matters, and protects the files and letters of secret petitioners', async (t) => {
-  const office = await linkOffice(t)
+  const office = await setUpReferralOffice(t)
   const {deps, bySystem, matter, sorted} = office
   const {follow, rowOf} = await setUpPetitionPortals(t, office)
   // These functions write data as the earlier release did.
@@ -84,7 +84,7 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
 
 for (const format of earlyFormats)
   test(`the job that protects petitioners runs at the first startup after an upgrade from format ${format}`, async (t) => {
-    const {db} = await upgradeTestDatabase(await releasedDatabase(t, format))
+    const {db} = await upgradeTestDatabase(await openReleasedDatabase(t, format))
     const jobs = await db
       .selectFrom('job')
       .select('state')

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import type {Client} from '../../support/app.ts'
-import {linkOffice, referralLetterInput} from '../../support/damrongtham/links.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {jpeg, maker, pdf} from '../../support/files-with-metadata.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
@@ -15,7 +15,7 @@ const commented = {
 const photo = {field: 'files', name: `${maker}.jpg`, bytes: jpeg()}
 
 async function centre(t: ExecutionContext) {
-  const links = await linkOffice(t)
+  const links = await setUpReferralOffice(t)
   const office = {...links, ...(await setUpPetitionPortals(t, links))}
   /**
    * Returns the text of a petition's page and of every file that the page links to, as the user `who` receives them.

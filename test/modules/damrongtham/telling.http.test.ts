@@ -2,7 +2,7 @@ import test from 'ava'
 import {applyDemoMatterSteps} from '#example/damrongtham/matter-progress.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {consoleCaller} from '../../support/console.ts'
-import {linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
@@ -58,7 +58,7 @@ test('a result can be notified only after the agency’s answer is checked, and 
 })
 
 test('the notification form suggests the agency’s answer once the centre has accepted it', async (t) => {
-  const {sorted, officer} = await linkOffice(t)
+  const {sorted, officer} = await setUpReferralOffice(t)
   const one = await sorted()
   const link = await one.sent()
   const offered = async () => JSON.stringify((await officer.getJson(`${one.address}/telling`)).json())
@@ -191,7 +191,7 @@ test('the demo data reaches every outcome of a matter through the real actions',
 })
 
 test('an officer cannot open the form that closes a complaint', async (t) => {
-  const {matter, head, officer} = await linkOffice(t)
+  const {matter, head, officer} = await setUpReferralOffice(t)
   const {address, put} = await matter()
   await put({state: 'ours'})
   const form = `${address}/closing`

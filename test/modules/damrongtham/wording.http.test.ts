@@ -1,19 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
-import {linkApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
+import {referralApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
 import {complaintCategories} from '#modules/integrity'
 import {verifyTrail} from '#services/seals'
-import {linkOffice, referralLetterInput} from '../../support/damrongtham/links.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
-import {addedLetterSentence, letterRewordingSteps} from '../../support/damrongtham/rewording.ts'
+import {addedLetterSentence, createLetterEditingActions} from '../../support/damrongtham/rewording.ts'
 import {findTablesContaining} from '../../support/privacy/remains.ts'
-import {pdfNamed} from '../../support/services/stored-files.ts'
-import {printedText, reword} from '../../support/services/wording.ts'
+import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
+import {printedText, submitEditedWording} from '../../support/services/wording.ts'
 
 async function centre(t: ExecutionContext) {
-  const office = await linkOffice(t)
+  const office = await setUpReferralOffice(t)
   const {officer, governor} = office
   const {take} = await setUpPetitionPortals(t, office)
   async function notify(matter: {id: string; address: string}): Promise<string> {
@@ -25,7 +25,7 @@ async function centre(t: ExecutionContext) {
     t.true(answer.status < 300, answer.text)
     return answer.headers.get('location') ?? ''
   }
-  return {...office, ...letterRewordingSteps(t, officer, governor), take, notify, send}
+  return {...office, ...createLetterEditingActions(t, officer, governor), take, notify, send}
 }
 
 test('a referral, its memorandum and its reminder can be reworded, and later redaction also covers the edited text', async (t) => {
@@ -33,7 +33,7 @@ test('a referral, its memorandum and its reminder can be reworded, and later red
   const matter = await sorted()
   const link = await matter.proposed({asDraft: 'on'})
   const editor = await addSentence(link.address, 'service-link/')
-  t.is((await reword(officer, editor, (text) => `${text} นางบัวลา ผาสุข`)).status, 422)
+  t.is((await submitEditedWording(officer, editor, (text) => `${text} นางบัวลา ผาสุข`)).status, 422)
   await addSentence(link.address, 'service-link-request/')
   await link.act(officer, 'correct', {...referralLetterInput, agencyId: district})
   t.is((await officer.get(editor)).status, 409)
@@ -50,10 +50,10 @@ test('a referral, its memorandum and its reminder can be reworded, and later red
 })
 
 test('an approval request from before letters could be reworded keeps its closing sentence', async (t) => {
-  const {deps, sorted} = await linkOffice(t)
+  const {deps, sorted} = await setUpReferralOffice(t)
   const {id} = await (await sorted()).proposed()
-  t.regex((await linkApprovalKind.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
-  t.regex((await linkApprovalKind.draw(deps.db, id))?.document.closing ?? '', /ลงนามในหนังสือ$/)
+  t.regex((await referralApprovalKind.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
+  t.regex((await referralApprovalKind.draw(deps.db, id))?.document.closing ?? '', /ลงนามในหนังสือ$/)
 })
 
 test('the Chief signs for the governor only the letters that a recorded delegation covers', async (t) => {
@@ -152,7 +152,7 @@ test('the monthly report is reworded as a draft, and takes the number, date and 
     officer.upload(
       december('sending'),
       {letterNumber: 'มห 0017.1/1450', sentOn, version: '0'},
-      pdfNamed('a.pdf', 'scan'),
+      buildNamedPdfUpload('a.pdf', 'scan'),
     )
   t.deepEqual([(await send('30/12/2569')).status, (await send('14/1/2570')).status], [422, 303])
   t.true((await printedText(governor, december('memo'))).includes(addedLetterSentence))

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {courseInput, developmentRootPath} from '../../support/development/development.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {submitWithReason} from '../../support/retype.ts'
 
 test('the annual development plan counts as done on its approval date', async (t) => {
-  const {deps, hr, year} = await dutyOffice(t)
+  const {deps, hr, year} = await setUpYearlyDutiesOffice(t)
   await year('development')
   t.is(await submitWithReason(hr, `${developmentRootPath}/courses/new`, courseInput()), 303)
   t.is(
@@ -22,7 +22,7 @@ test('the annual development plan counts as done on its approval date', async (t
 })
 
 test('HR records an individual plan signed on paper, and can undo its signature date and an activity’s move to the next year', async (t) => {
-  const {deps, hr, official, page} = await hrDesk(t)
+  const {deps, hr, official, page} = await setUpPersonnelOrderOffice(t)
   const plan =
     (await hr.post(`${developmentRootPath}/plans/new`, {names: `${official.firstName} ${official.surname}`}))
       .location ?? ''
@@ -43,7 +43,7 @@ test('HR records an individual plan signed on paper, and can undo its signature 
 })
 
 test('reopening a course undoes its cancellation or results, including the entries in personnel files', async (t) => {
-  const {deps, hr, as, official} = await hrDesk(t)
+  const {deps, hr, as, official} = await setUpPersonnelOrderOffice(t)
   const at = (
     await hr.post(`${developmentRootPath}/courses/new`, courseInput({startsOn: '4/1/2570', endsOn: '5/1/2570'}))
   ).location
@@ -60,7 +60,7 @@ test('reopening a course undoes its cancellation or results, including the entri
 })
 
 test('a nomination’s gazette announcement and letter can be undone, which removes the decoration from the personnel file', async (t) => {
-  const {deps, hr, official} = await hrDesk(t)
+  const {deps, hr, official} = await setUpPersonnelOrderOffice(t)
   const send = async (view: string, fields = {}) =>
     (await hr.post(`/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})).status
   await send('reach')

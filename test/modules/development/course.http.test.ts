@@ -4,22 +4,22 @@ import {newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {nominateParticipants} from '#modules/development/course/course.actions.ts'
 import {openDuty} from '#modules/duties'
-import {atWork, leftService} from '#modules/personnel'
+import {atWorkStatus, leftService} from '#modules/personnel'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {courseInput, developmentRootPath, readDevelopmentPage} from '../../support/development/development.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {
-  appraisalOffice,
   cultureOfficeName,
   moveOfficialToUnit,
   postWithCurrentVersion,
   provinceName,
+  setUpAppraisalOffice,
   treasury,
 } from '../../support/performance/appraisals.ts'
 
 async function planned(t: ExecutionContext, more = {}) {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const address = await postAcceptedForm(t, office.hr, `${developmentRootPath}/courses/new`, courseInput(more))
   const file = async (officialId: string) => {
     const rows = office.deps.db.selectFrom('officialEntry').selectAll().where('officialId', '=', officialId)
@@ -154,7 +154,7 @@ test('a past year’s report counts the staff as of its last day, and mentions c
   await deps.db.updateTable('course').set({fiscalYear: 2569, startsOn: '2026-04-01', endsOn: '2026-04-02'}).execute()
   await deps.db.updateTable('officialEntry').set({validFrom: '2026-04-01'}).where('kind', '=', 'training').execute()
   for (const [validFrom, status] of [
-    [null, atWork],
+    [null, atWorkStatus],
     ['2026-10-01', leftService],
   ] as const)
     await deps.db

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {transact} from '#core'
-import {applyDecorationStep} from '#modules/development/decoration/decoration.actions.ts'
+import {applyDecorationBulkAction} from '#modules/development/decoration/decoration.actions.ts'
 import {
   checkMedalEligibility,
-  checkOrderEligibility,
+  checkRoyalOrderEligibility,
   type DecorationCriteria,
   findDecorationCriteria,
   normaliseDecorationName,
@@ -13,7 +13,7 @@ import {parseFields, tickFields} from '#web'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
@@ -26,7 +26,7 @@ const career = (more: Partial<Career>): Career => ({
 })
 
 function textOf(more: Partial<Career>): string {
-  const {decoration, why} = checkOrderEligibility(career(more), terms)
+  const {decoration, why} = checkRoyalOrderEligibility(career(more), terms)
   return decoration?.replace(/.*\(|\)/g, '') ?? why.map(({key}) => key.split('.').at(-1)).join(' ')
 }
 
@@ -87,7 +87,7 @@ quick(test)('the service medal requires 25 years of service without a penalty', 
 const list = (view: string, year = 2570) => `/duties/decorations?year=${year}&view=${view}`
 
 test('a nomination proceeds from the list to the gazette announcement, which adds the personnel file entry', async (t) => {
-  const {hr, page, official} = await hrDesk(t)
+  const {hr, page, official} = await setUpPersonnelOrderOffice(t)
   const ids = `${official.id}-order`
   t.regex((await hr.get(list('reach'))).text, /ยังไม่ได้ตรวจสอบกับตัวบท.*ทวีติยาภรณ์มงกุฎไทย/s)
   async function exported(view: string) {
@@ -108,7 +108,7 @@ test('a nomination proceeds from the list to the gazette announcement, which add
 })
 
 test('HR can nominate an ineligible official with a reason, is warned when eligibility changes, and can withdraw a nomination', async (t) => {
-  const {deps, hr, as, treasury, page, official} = await hrDesk(t)
+  const {deps, hr, as, treasury, page, official} = await setUpPersonnelOrderOffice(t)
   const young = await insertOfficialFromForm(deps, 2, treasury, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
   const byHand = {ids: `${young.id}-order`, decoration: 'ตริตาภรณ์ช้างเผือก (ต.ช.)'}
   t.is((await hr.post(list('not'), byHand)).status, 422)
@@ -125,7 +125,7 @@ test('HR can nominate an ineligible official with a reason, is warned when eligi
 })
 
 test('an official is not eligible for a decoration while an earlier year’s nomination awaits announcement in the Royal Gazette', async (t) => {
-  const {hr, page, official} = await hrDesk(t)
+  const {hr, page, official} = await setUpPersonnelOrderOffice(t)
   const ids = `${official.id}-order`
   await hr.post(list('reach'), {ids})
   t.deepEqual((await page(list('reach', 2571))).items, [])
@@ -137,7 +137,7 @@ test('an official is not eligible for a decoration while an earlier year’s nom
 })
 
 test('a long list is fully counted and paged by name, although personnel files are read in batches', async (t) => {
-  const {deps, treasury, page} = await hrDesk(t)
+  const {deps, treasury, page} = await setUpPersonnelOrderOffice(t)
   const names = Array.from({length: 260}, (_, at) => `ก${String(at).padStart(3, '0')}`)
   for (const firstName of names.toReversed())
     await insertTestOfficial(deps, treasury, {firstName, enteredOn: '2025-10-01'})
@@ -151,16 +151,16 @@ test('a long list is fully counted and paged by name, although personnel files a
 })
 
 test('a read-only user gets 403 before the nomination form is validated', async (t) => {
-  const {as, treasury} = await hrDesk(t)
+  const {as, treasury} = await setUpPersonnelOrderOffice(t)
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
   t.is((await clerk.get(list('proposed'))).status, 200)
   t.is((await clerk.post(list('proposed'), {sentOn: 'เมื่อวาน'})).status, 403)
 })
 
 test('the action that advances nominations rejects a read-only user', async (t) => {
-  const {deps, treasury} = await hrDesk(t)
+  const {deps, treasury} = await setUpPersonnelOrderOffice(t)
   const {caller} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
   const all = parseFields(tickFields, {all: 'yes', total: '1'})
-  const advancing = transact(deps, caller, (tx) => applyDecorationStep(tx, {year: 2570, view: 'reach'}, all))
+  const advancing = transact(deps, caller, (tx) => applyDecorationBulkAction(tx, {year: 2570, view: 'reach'}, all))
   t.like(await t.throwsAsync(advancing), {kind: 'forbidden'})
 })

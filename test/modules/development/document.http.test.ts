@@ -6,13 +6,13 @@ import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {courseInput, developmentRootPath} from '../../support/development/development.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const paper = {doneOn: '20/11/2569', signer: 'นายอดีต ผู้ว่า', paperNumber: 'มห 0017/5'}
 
 async function officeWithDocument(t: ExecutionContext, matter = 'development-plan') {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const governor = await desk.as({roles: ['governor'], name: 'นายเกรียง ไกรศรี'})
   const path = await postAcceptedForm(t, desk.hr, `${developmentRootPath}/documents/new?matter=${matter}&year=2570`)
   return {

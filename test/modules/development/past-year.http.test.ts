@@ -3,15 +3,19 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {countDevelopmentNeeds} from '#modules/development/year/year.store.ts'
-import {atWork, leftService} from '#modules/personnel'
+import {atWorkStatus, leftService} from '#modules/personnel'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {appraisedOffice, courseInput, developmentRootPath} from '../../support/development/development.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {
+  courseInput,
+  developmentRootPath,
+  setUpOfficeWithReviewedAppraisal,
+} from '../../support/development/development.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 
 async function retire({db, clock}: Deps, officialId: string, goneOn: string) {
   const row = {officialId, pending: 0, recordedAt: clock.now()}
   const statuses = [
-    {...row, id: newId(), validFrom: null, status: atWork},
+    {...row, id: newId(), validFrom: null, status: atWorkStatus},
     {...row, id: newId(), validFrom: goneOn, status: leftService},
   ]
   await db.insertInto('officialStatus').values(statuses).execute()
@@ -24,7 +28,7 @@ for (const [goneOn, expected] of [
   ['2028-10-01', [1, 1]],
 ] as const)
   test(`an official who leaves on ${goneOn} still counts in the development needs of the years they served`, async (t) => {
-    const {deps, official, tell} = await appraisedOffice(t)
+    const {deps, official, tell} = await setUpOfficeWithReviewedAppraisal(t)
     await tell()
     await retire(deps, official.id, goneOn)
     const unitId = (await findRootUnitId(deps.db)) ?? ''
@@ -34,7 +38,7 @@ for (const [goneOn, expected] of [
   })
 
 test('a retired official’s course and plan can be recorded afterwards, but only for a year in which they served', async (t) => {
-  const {deps, hr, official} = await hrDesk(t)
+  const {deps, hr, official} = await setUpPersonnelOrderOffice(t)
   await retire(deps, official.id, '2026-10-01')
   const names = {names: 'สมชาย ใจดี'}
   for (const [day, year, status] of [
@@ -53,7 +57,7 @@ test('a retired official’s course and plan can be recorded afterwards, but onl
 })
 
 test('a later move and retirement do not change the lists of a past year', async (t) => {
-  const {deps, hr, named, treasury, official, page, inForce} = await hrDesk(t)
+  const {deps, hr, named, treasury, official, page, inForce} = await setUpPersonnelOrderOffice(t)
   await postAcceptedForm(t, hr, `${developmentRootPath}/plans/new?year=2569`, {names: 'สมชาย ใจดี'})
   async function readYear() {
     const [plan] = (await page(`${developmentRootPath}/plans?year=2569`)).items

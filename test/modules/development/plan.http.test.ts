@@ -5,21 +5,21 @@ import {scheduleJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {
-  appraisedOffice,
   courseInput,
   developmentRootPath,
   readDevelopmentPage,
+  setUpOfficeWithReviewedAppraisal,
   teamworkCompetency,
 } from '../../support/development/development.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {
-  appraisalOffice,
   cultureOfficeName,
   moveOfficialToUnit,
   postWithCurrentVersion,
   provinceName,
   runJobsOrFail,
+  setUpAppraisalOffice,
   treasury,
 } from '../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
@@ -39,7 +39,7 @@ async function agree(t: ExecutionContext, client: Client, plan: string) {
 }
 
 async function agreedPlan(t: ExecutionContext) {
-  const office = await appraisedOffice(t)
+  const office = await setUpOfficeWithReviewedAppraisal(t)
   await office.tell()
   const plan = await postAcceptedForm(t, office.official.client, office.begin)
   const [first, second] = (await readDevelopmentPage(office.hr, plan)).activities.map(({edit}: {edit: string}) => edit)
@@ -50,7 +50,7 @@ async function agreedPlan(t: ExecutionContext) {
 }
 
 test('a competency gap is hidden until the appraisal result is released; then it is counted and can start one individual plan', async (t) => {
-  const {hr, head, official, colleague, form, begin, tell} = await appraisedOffice(t)
+  const {hr, head, official, colleague, form, begin, tell} = await setUpOfficeWithReviewedAppraisal(t)
   t.deepEqual((await readDevelopmentPage(hr, developmentRootPath)).needs.rows, [])
   for (const client of [official.client, head.client]) {
     t.is((await client.post(begin)).status, 404)
@@ -162,7 +162,7 @@ test('the superior marks an activity as done or moves it to next year, and devel
 })
 
 test('concurrent requests to create the same individual or annual plan create one, and the others get a conflict', async (t) => {
-  const {hr, head, official, begin, tell} = await appraisedOffice(t)
+  const {hr, head, official, begin, tell} = await setUpOfficeWithReviewedAppraisal(t)
   await tell()
   const begun = await Promise.all([head.client, official.client, hr].map((client) => client.post(begin)))
   for (const {status} of begun) t.true([303, 409].includes(status), String(status))
@@ -174,7 +174,7 @@ test('concurrent requests to create the same individual or annual plan create on
 })
 
 test('an HR officer can neither record the signatures on their own plan nor settle its activities', async (t) => {
-  const {deps, id, colleague} = await appraisalOffice(t)
+  const {deps, id, colleague} = await setUpAppraisalOffice(t)
   const {caller} = await person(deps, {
     roles: ['hr-officer'],
     unitId: id(provinceName),

@@ -9,8 +9,8 @@ import {auditOffice} from '../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {controlOffice, readControlSection} from '../../support/control/control.ts'
 import {courseInput, developmentRootPath} from '../../support/development/development.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
-import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 /**
  * Returns the completion dates of the completed items in one year's checklist of an annual duty, keyed by item code.
@@ -21,7 +21,7 @@ const doneIn = async ({db}: Deps, dutyId: string) =>
   )
 
 async function ethicsYear(t: ExecutionContext) {
-  const office = await dutyOffice(t)
+  const office = await setUpYearlyDutiesOffice(t)
   const duty = await office.year('ethics', 2569)
   const at = `/duties/ethics/years/${duty.id}`
   await office.hr.postJson(`${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
@@ -77,7 +77,7 @@ test('a checklist item reopens when the record that completed it is withdrawn, u
 })
 
 test('the development plan item is completed once the plan has aims and a course, and keeps that completion date', async (t) => {
-  const {deps, hr, year} = await dutyOffice(t)
+  const {deps, hr, year} = await setUpYearlyDutiesOffice(t)
   const today = bangkokDay(deps.clock.now())
   const {id} = await year('development')
   await hr.postJson(`${developmentRootPath}/edit?year=2570`, {aims: 'ทำงานเป็นทีม', budget: '1,000', version: 0})
@@ -138,7 +138,7 @@ test('a yearly checklist that is created late marks items as complete if the mat
 })
 
 test('the upgrade completes existing items from their records, without marking their checklists as changed', async (t) => {
-  const db = await releasedDatabase(t, 2)
+  const db = await openReleasedDatabase(t, 2)
   const stored = () => db.selectFrom('dutyItem').innerJoin('duty', 'duty.id', 'dutyItem.dutyId').selectAll('dutyItem')
   const open = () => stored().where('closedOn', 'is', null).orderBy('dutyItem.id')
   const closed = async () =>

@@ -1,19 +1,19 @@
 import test from 'ava'
-import {dutyOffice} from '../../support/duties/duties.ts'
-import {pmqaOffice} from '../../support/duties/pmqa.ts'
-import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
+import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {findRowsContaining} from '../../support/privacy/remains.ts'
 import {submitWithReason} from '../../support/retype.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {paperSignatureActions} from '../../support/services/pen.ts'
+import {createPaperSignatureActions} from '../../support/services/pen.ts'
 
 test('a self-assessment approved on paper continues from that date, and its steps can be undone one by one', async (t) => {
-  const {deps, hr, year} = await pmqaOffice(t)
+  const {deps, hr, year} = await setUpPmqaYear(t)
   const at = `${year.address}/pmqa`
   t.is((await sendWithScan(hr, `${at}/from-paper`, {doneOn: '1/12/2569', signer: 'นายวิชัย ปกครองดี'})).status, 303)
   t.is(await submitWithReason(hr, `${at}/submission`, {submittedOn: '5/12/2569'}), 303)
   t.is(await submitWithReason(hr, `${at}/assessor`), 303)
-  const {correct} = await readLastPaperAct(hr, year.address)
+  const {correct} = await readLastActionSignedOnPaper(hr, year.address)
   t.is(await submitWithReason(hr, correct, {doneOn: '6/12/2569'}), 422)
   t.is(await submitWithReason(hr, correct, {doneOn: '2/12/2569'}), 303)
   t.is(await submitWithReason(hr, `${at}/correction`, {submittedOn: ''}), 422)
@@ -29,12 +29,12 @@ test('a self-assessment approved on paper continues from that date, and its step
     assessorScores: null,
   })
   t.is(await submitWithReason(hr, `${at}/amendment`), 303)
-  t.is(await readLastPaperAct(hr, year.address), undefined)
+  t.is(await readLastActionSignedOnPaper(hr, year.address), undefined)
   t.is(await submitWithReason(hr, `${year.address}/removal`), 409)
 })
 
 test('a year that was opened by mistake is removed', async (t) => {
-  const {deps, hr, head, ...office} = await dutyOffice(t)
+  const {deps, hr, head, ...office} = await setUpYearlyDutiesOffice(t)
   const year = await office.year('pmqa')
   t.is(await submitWithReason(head, `${year.address}/removal`), 403)
   t.is(await submitWithReason(hr, `${year.address}/removal`), 303)
@@ -43,7 +43,7 @@ test('a year that was opened by mistake is removed', async (t) => {
 })
 
 test('the ethics officer’s appointment takes effect on the date of its order, and a wrong record of sending the report can be withdrawn and re-entered', async (t) => {
-  const {deps, hr, year} = await dutyOffice(t)
+  const {deps, hr, year} = await setUpYearlyDutiesOffice(t)
   const {id, address} = await year('ethics', 2569)
   const at = `/duties/ethics/years/${id}`
   const order = {responsible: 'กลุ่มงาน', namedBy: 'คำสั่งที่ 1/2568'}
@@ -64,7 +64,7 @@ test('the ethics officer’s appointment takes effect on the date of its order, 
 })
 
 test('only HR can withdraw ethics advice, and only the asker can then withdraw the question', async (t) => {
-  const {deps, hr, head} = await dutyOffice(t)
+  const {deps, hr, head} = await setUpYearlyDutiesOffice(t)
   t.is(await submitWithReason(head, '/duties/ethics/questions/new', {question: 'รับได้ไหม'}), 303)
   const at = `/duties/ethics/questions/${(await deps.db.selectFrom('ethicsQuestion').selectAll().executeTakeFirstOrThrow()).id}`
   t.is(await submitWithReason(hr, `${at}/withdrawal`), 403)
@@ -80,7 +80,7 @@ test('only HR can withdraw ethics advice, and only the asker can then withdraw t
 })
 
 test('completing a checklist item and publishing a web link can be recorded with their actual dates, and mistaken scores can be removed', async (t) => {
-  const {deps, hr, list, year} = await dutyOffice(t)
+  const {deps, hr, list, year} = await setUpYearlyDutiesOffice(t)
   for (const kind of ['ethics', 'openness'] as const) list(kind, 2570, [{code: 'A', title: 'ประกาศ', due: '09-30'}])
   const ethics = await year('ethics')
   const {address} = await ethics.item('A')
@@ -107,9 +107,9 @@ test('completing a checklist item and publishing a web link can be recorded with
 })
 
 test('a wrongly recorded paper signature can be withdrawn until the self-assessment is submitted', async (t) => {
-  const {deps, hr, governor, step} = await pmqaOffice(t)
+  const {deps, hr, governor, step} = await setUpPmqaYear(t)
   await step('review')
-  const pen = paperSignatureActions(
+  const pen = createPaperSignatureActions(
     t,
     hr,
     `/decisions/${(await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()).id}`,
@@ -123,10 +123,10 @@ test('a wrongly recorded paper signature can be withdrawn until the self-assessm
 })
 
 test('a wrongly recorded paper signature on the No Gift Policy can be withdrawn', async (t) => {
-  const {deps, hr, as} = await dutyOffice(t)
+  const {deps, hr, as} = await setUpYearlyDutiesOffice(t)
   const governor = await as('governor')
   t.is(await submitWithReason(hr, '/integrity/gift-policies/new', {route: 'governor'}), 303)
-  const pen = paperSignatureActions(
+  const pen = createPaperSignatureActions(
     t,
     hr,
     `/decisions/${(await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()).id}`,

@@ -11,14 +11,14 @@ import {closeDuty, reopenDuty} from '#modules/duties/year/year.actions.ts'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {postDisclosureLink, publishReadyDisclosures} from '../../support/duties/openness.ts'
-import {pmqaOffice} from '../../support/duties/pmqa.ts'
+import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {signedInClient} from '../../support/people.ts'
-import {hrDisposalActions} from '../../support/privacy/destroying.ts'
+import {createHrRecordDisposalActions} from '../../support/privacy/destroying.ts'
 import {findReferencingTables, findRowsContaining, findTablesContaining} from '../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
@@ -27,7 +27,7 @@ const word = 'ควายเผือก'
 const other = 'ช้างเผือก'
 const runOut = '2037-10-01'
 
-async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffice>>, 'year'>>(
+async function withLists<Office extends Omit<Awaited<ReturnType<typeof setUpYearlyDutiesOffice>>, 'year'>>(
   t: ExecutionContext,
   office: Office,
 ) {
@@ -41,11 +41,11 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffic
         if (item.state === 'open') await waiveDutyItem(tx, item.id, null, reason)
       await closeDuty(tx, deps, id)
     })
-  return {...office, ...hrDisposalActions(t, deps, {head: lister, chief, governor}), lister, chief, close}
+  return {...office, ...createHrRecordDisposalActions(t, deps, {head: lister, chief, governor}), lister, chief, close}
 }
 
 async function ethicsOffice(t: ExecutionContext) {
-  const office = await withLists(t, await dutyOffice(t))
+  const office = await withLists(t, await setUpYearlyDutiesOffice(t))
   const {deps, hr, bySystem} = office
   async function filled(fiscalYear: number, keyPrefix: string) {
     office.list('ethics', fiscalYear, [{code: 'E1', title: keyPrefix, demands: [keyPrefix], due: '09-30'}])
@@ -125,7 +125,10 @@ test('a duty year is not destroyed while it is under a legal hold, reopened, or 
 })
 
 test('destroying a year’s public disclosure checklist removes its public pages, and does not change the data that the ethics rules check', async (t) => {
-  const {deps, hr, nobody, list, year, close, on, offered, destroyed} = await withLists(t, await dutyOffice(t))
+  const {deps, hr, nobody, list, year, close, on, offered, destroyed} = await withLists(
+    t,
+    await setUpYearlyDutiesOffice(t),
+  )
   const params = {title: word, demands: [word], due: '04-30'}
   list('openness', 2570, [
     {...params, code: 'O1', page: 'gift-report'},
@@ -151,7 +154,7 @@ test('destroying a year’s public disclosure checklist removes its public pages
 })
 
 test('destroying a self-assessment also deletes its approval request and the improvement actions not copied to the next year', async (t) => {
-  const office = await pmqaOffice(t, 2569)
+  const office = await setUpPmqaYear(t, 2569)
   const {deps, hr, year, province, step, answer, decide, bySystem} = office
   await step('profile', {mission: word})
   await answer('1.1', [0], {approach: word})
@@ -202,7 +205,7 @@ onceOf(test)(
     const head = await as('hr-head')
     const chief = await as('head-of-office')
     const governor = await as('governor')
-    const {on, destroyed} = hrDisposalActions(t, deps, {head, chief, governor})
+    const {on, destroyed} = createHrRecordDisposalActions(t, deps, {head, chief, governor})
     on(runOut)
     for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
       for (const path of await destroyed(kind)) t.is((await head.getJson(path)).json().destroyedOn, runOut, path)

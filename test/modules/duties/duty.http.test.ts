@@ -6,7 +6,7 @@ import type {LivePageBlock} from '#services/live-pages'
 import {addDays, fiscalYearOf} from '#thai'
 import type {Client, TestResponse} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -22,7 +22,7 @@ const fieldsOf = (answer: TestResponse) => Object.keys(answer.json().error.field
 
 /** Sets up a duty year with two items, and a generated page whose content the test controls. */
 async function office(t: ExecutionContext) {
-  const all = await dutyOffice(t)
+  const all = await setUpYearlyDutiesOffice(t)
   const live: {blocks: LivePageBlock[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
   const module = {name: 'figures', livePages: {'hr-plan': async () => live.blocks}}
   all.deps.modules = [...all.deps.modules, module]
@@ -44,17 +44,20 @@ async function office(t: ExecutionContext) {
   return {...all, duty, live, answer, finish, move}
 }
 
-quick(onceOf(test))('a checklist due date written as MM-DD falls in the checklist’s fiscal year, and one written as +MM-DD falls in the next', (t) => {
-  const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
-    const due = addDays('2001-01-01', days).slice(5)
-    t.deepEqual(
-      [fiscalYearOf(resolveFiscalDate(year, due)), fiscalYearOf(resolveFiscalDate(year, `+${due}`))],
-      [year, year + 1],
-    )
-  })
-  fc.assert(holds, {seed: 1, numRuns: 200})
-  t.is(resolveFiscalDate(2569, '+10-31'), '2026-10-31')
-})
+quick(onceOf(test))(
+  'a checklist due date written as MM-DD falls in the checklist’s fiscal year, and one written as +MM-DD falls in the next',
+  (t) => {
+    const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
+      const due = addDays('2001-01-01', days).slice(5)
+      t.deepEqual(
+        [fiscalYearOf(resolveFiscalDate(year, due)), fiscalYearOf(resolveFiscalDate(year, `+${due}`))],
+        [year, year + 1],
+      )
+    })
+    fc.assert(holds, {seed: 1, numRuns: 200})
+    t.is(resolveFiscalDate(2569, '+10-31'), '2026-10-31')
+  },
+)
 
 test('a new year loads its own checklist file and copies owners, answers and custom items; the old year keeps its checklist', async (t) => {
   const {hr, head, list, duty, answer} = await office(t)

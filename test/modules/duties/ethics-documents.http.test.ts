@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {wordingPath} from '#services/documents/paths.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {readFormModel, readPmqaPanel} from '../../support/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
-  const office = await dutyOffice(t)
+  const office = await setUpYearlyDutiesOffice(t)
   const {deps, hr} = office
   const duty = await office.year('ethics', fiscalYear)
   const governor = await office.as('governor')

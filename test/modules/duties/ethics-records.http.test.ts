@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {readLivePageLines, setRecordsBeginDate} from '../../support/services/live.ts'
+import {readGeneratedReportLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 const responsible = 'กลุ่มงานบริหารทรัพยากรบุคคล'
 const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}
@@ -9,11 +9,11 @@ const breach = {standard: 'มุ่งผลสัมฤทธิ์ของ�
 
 /** Sets up an office that starts using Mukda in January 2570 by recording who was responsible for ethics in 2569. */
 async function office(t: ExecutionContext) {
-  const all = await dutyOffice(t)
+  const all = await setUpYearlyDutiesOffice(t)
   const at = `/duties/ethics/years/${(await all.year('ethics', 2569)).id}`
   await all.hr.postJson(`${at}/responsible`, {responsible})
   await all.deps.db.updateTable('ethicsYear').set({recordedAt: '2027-01-15T03:00:00.000Z'}).execute()
-  const live = async (name: string) => (await readLivePageLines(all, name, 2569))?.join('\n') ?? ''
+  const live = async (name: string) => (await readGeneratedReportLines(all, name, 2569))?.join('\n') ?? ''
   return {...all, at, live}
 }
 

@@ -6,7 +6,7 @@ import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {yearlyDutyRuleSubjects} from '#modules/duties/office-year.ts'
 import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
@@ -22,7 +22,7 @@ const breach = {
 }
 
 async function office(t: ExecutionContext) {
-  const all = await dutyOffice(t)
+  const all = await setUpYearlyDutiesOffice(t)
   const {deps, nobody, agency} = all
   await setRecordsBeginDate(deps, 'records.ethics', '2025-10-01')
   const duty = await all.year('ethics', 2569)

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {postDisclosureLink} from '../../support/duties/openness.ts'
-import {pmqaOffice} from '../../support/duties/pmqa.ts'
+import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 
 const reason = 'บันทึกภายหลัง'
 
 async function overdueItem(t: ExecutionContext) {
-  const {deps, hr, list, year} = await dutyOffice(t)
+  const {deps, hr, list, year} = await setUpYearlyDutiesOffice(t)
   list('openness', 2570, [{code: 'A', title: 'โครงสร้าง', due: '04-30'}])
   const {address} = await (await year('openness')).item('A')
   setToday(deps, '2027-05-10')
@@ -40,7 +40,7 @@ test('an unpublished disclosure item avoids a breach only if it was waived by th
 })
 
 test('an amended self-assessment is checked against the deadline by its first submission date, which can be corrected', async (t) => {
-  const {deps, step, decide} = await pmqaOffice(t)
+  const {deps, step, decide} = await setUpPmqaYear(t)
   const results = () => checkAndListRuleResults({deps}, 'public-sector-development/pmqa-submitted')
   async function submit(submittedOn: string) {
     setToday(deps, submittedOn)

@@ -3,9 +3,9 @@ import {translator} from '#core'
 import {listDutyItems} from '#modules/duties'
 import {dutyKinds, editorRolesByDutyKind} from '#modules/duties/duty.ts'
 import type {Client, TestResponse} from '../../support/app.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {postDisclosureLink} from '../../support/duties/openness.ts'
-import {pmqaOffice, readPmqaPanel} from '../../support/duties/pmqa.ts'
+import {readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
@@ -25,7 +25,7 @@ async function preview(who: Client, year: string, table: string | Uint8Array) {
 }
 
 async function office(t: ExecutionContext) {
-  const all = await dutyOffice(t)
+  const all = await setUpYearlyDutiesOffice(t)
   const duty = await all.year('openness')
   const codes = async (id = duty.id) =>
     (await listDutyItems(all.deps.db, id)).flatMap(({code, state}) => (state === 'dropped' ? [] : code))
@@ -35,7 +35,7 @@ async function office(t: ExecutionContext) {
 }
 
 test('exporting and re-importing any shipped checklist leaves it unchanged', async (t) => {
-  const {deps, as, year} = await dutyOffice(t)
+  const {deps, as, year} = await setUpYearlyDutiesOffice(t)
   for (const kind of dutyKinds) {
     const keeper = await as(editorRolesByDutyKind[kind][0]!)
     const {id, address} = await year(kind)
@@ -145,7 +145,7 @@ test('changing a checklist’s calendar moves the due dates that were taken from
 })
 
 test('the management quality self-assessment (PMQA) is scored by the office’s own criteria, which are locked once the review starts', async (t) => {
-  const {hr, year, answer, step} = await pmqaOffice(t)
+  const {hr, year, answer, step} = await setUpPmqaYear(t)
   const {address} = await answer('1.1', [0, 1])
   await hr.postJson(`${address}/pmqa/gap`, {
     opportunity: 'ขาด',

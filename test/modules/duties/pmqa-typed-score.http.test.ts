@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
-import {pmqaAnswerTexts, pmqaOffice, readPmqaPanel} from '../../support/duties/pmqa.ts'
+import {pmqaAnswerTexts, readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
 
 async function unconfirmedYear(t: ExecutionContext) {
-  const office = await pmqaOffice(t, 2570, {isConfirmed: false})
+  const office = await setUpPmqaYear(t, 2570, {isConfirmed: false})
   const {deps, hr, year, province} = office
   return {
     ...office,
@@ -37,7 +37,7 @@ test('scoring criteria and calculated scores are shown only after the office con
 })
 
 test('saving an answer while the scoring criteria are hidden keeps the criteria that were already ticked', async (t) => {
-  const {hr, year, answer, post, confirmList} = await pmqaOffice(t)
+  const {hr, year, answer, post, confirmList} = await setUpPmqaYear(t)
   const {address} = await answer('1.1', [0, 1])
   await post(hr, `${year.address}/source`, {source: ''})
   t.is((await post(hr, `${address}/pmqa/answer`, pmqaAnswerTexts)).status, 303)

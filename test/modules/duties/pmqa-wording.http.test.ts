@@ -3,14 +3,14 @@ import {translator} from '#core'
 import {dutyById} from '#modules/duties/duty.store.ts'
 import {buildChecklistWarningNotes} from '#modules/duties/list/warning.ts'
 import {pmqaApproval} from '#modules/duties/pmqa/pmqa.paper.ts'
-import {pmqaOffice} from '../../support/duties/pmqa.ts'
+import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
+import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('the PMQA memorandum is approved in the office’s wording, and the signer is warned of an unconfirmed checklist', async (t) => {
-  const {deps, hr, head, year, step, decide} = await pmqaOffice(t, 2570, {isConfirmed: false})
-  const editor = await rewordFrom(t, `${year.address}/pmqa/review`, hr, head)
+  const {deps, hr, head, year, step, decide} = await setUpPmqaYear(t, 2570, {isConfirmed: false})
+  const editor = await addSentenceViaWordingEditor(t, `${year.address}/pmqa/review`, hr, head)
   await step('review')
   await decide('approve')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
@@ -20,7 +20,7 @@ test('the PMQA memorandum is approved in the office’s wording, and the signer 
 })
 
 test('the PMQA memorandum names the level in Thai, and its approval slip warns of check points without evidence', async (t) => {
-  const {deps, hr, year, step, answer} = await pmqaOffice(t)
+  const {deps, hr, year, step, answer} = await setUpPmqaYear(t)
   const [first, ...others] = (await hr.getJson(year.address)).json().items
   for (const {code} of others) await answer(code, [0, 1, 2])
   const {address, evidenceId} = await answer(first.code, [0])

@@ -8,15 +8,15 @@ import {pmqaPageLimits, pmqaProfileParts} from '#modules/duties/pmqa/pmqa.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
-import {pmqaAnswerTexts, pmqaOffice, readFormModel, readPmqaPanel} from '../../support/duties/pmqa.ts'
+import {pmqaAnswerTexts, readFormModel, readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {pdfNamed} from '../../support/services/stored-files.ts'
+import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 
-type Office = Awaited<ReturnType<typeof pmqaOffice>>
+type Office = Awaited<ReturnType<typeof setUpPmqaYear>>
 
 const all = [0, 1, 2, 3, 4]
 const today = ({deps}: Office) => formatDay(deps.clock.today(), 'th', 'numeric')
@@ -29,7 +29,7 @@ async function submitted(office: Office) {
 }
 
 test('the profile counts the staff automatically, and a category’s owner can write only that category’s answers', async (t) => {
-  const {deps, agency, hr, head, year, step, post} = await pmqaOffice(t)
+  const {deps, agency, hr, head, year, step, post} = await setUpPmqaYear(t)
   await insertTestOfficial(deps, agency)
   await step('profile', {mission: 'พันธกิจ'})
   t.regex((await head.get(`${year.address}/pmqa/print`)).text, /รวม 1 คน ตามทะเบียนประวัติ/)
@@ -50,7 +50,7 @@ test('the profile counts the staff automatically, and a category’s owner can w
 })
 
 test('ticked criteria are shown but add nothing to the score if they lack evidence or a lower level is incomplete', async (t) => {
-  const {hr, answer} = await pmqaOffice(t)
+  const {hr, answer} = await setUpPmqaYear(t)
   const {address: path, evidenceId} = await answer('1.1', [0, 2, 3, 4])
   const marks = async () => {
     const {score, levels} = await readPmqaPanel(hr, path)
@@ -62,7 +62,7 @@ test('ticked criteria are shown but add nothing to the score if they lack eviden
 })
 
 test('choosing a suggested generated page adds it as evidence, and another item’s evidence is rejected', async (t) => {
-  const {deps, agency, hr, year, post, answer} = await pmqaOffice(t)
+  const {deps, agency, hr, year, post, answer} = await setUpPmqaYear(t)
   await insertTestOfficial(deps, agency)
   const {address: pagePath} = await year.item('5.1')
   const path = `${pagePath}/pmqa/answer`
@@ -75,7 +75,7 @@ test('choosing a suggested generated page adds it as evidence, and another item�
 })
 
 test('when two users write one answer, the second gets a conflict that shows both texts', async (t) => {
-  const {hr, as, year} = await pmqaOffice(t)
+  const {hr, as, year} = await setUpPmqaYear(t)
   const path = `${(await year.item('2.1')).address}/pmqa/answer`
   const other = await as('hr-head')
   await postExpectingRedirect(t, hr, path, {approach: 'ของคนแรก', version: '0'})
@@ -86,7 +86,7 @@ test('when two users write one answer, the second gets a conflict that shows bot
 })
 
 test('all validation errors of an answer are shown at once', async (t) => {
-  const {hr, year, post} = await pmqaOffice(t)
+  const {hr, year, post} = await setUpPmqaYear(t)
   const path = `${(await year.item('2.1')).address}/pmqa/answer`
   const {status, text} = await post(hr, path, {approach: 'ก\n'.repeat(pmqaPageLimits.lines + 1), done: 'yes'})
   t.is(status, 422)
@@ -96,7 +96,7 @@ test('all validation errors of an answer are shown at once', async (t) => {
 quick(test)(
   'a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage',
   async (t) => {
-    const office = await pmqaOffice(t)
+    const office = await setUpPmqaYear(t)
     const {deps, province, hr, year, step, post, answer, decide} = office
     const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
     const stands = async () => (await readPmqaPanel(hr, year.address)).stage
@@ -119,7 +119,7 @@ quick(test)(
 )
 
 test('the approval request and the printout state the source of the shipped check points', async (t) => {
-  const {deps, hr, governor, step, answer} = await pmqaOffice(t, 2570, {isConfirmed: false})
+  const {deps, hr, governor, step, answer} = await setUpPmqaYear(t, 2570, {isConfirmed: false})
   const {address: path} = await answer('1.1', [])
   await step('review')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
@@ -128,7 +128,7 @@ test('the approval request and the printout state the source of the shipped chec
 })
 
 test('withdrawing evidence after approval changes neither score nor document, and is flagged until the next approval', async (t) => {
-  const office = await pmqaOffice(t)
+  const office = await setUpPmqaYear(t)
   const {hr, year, step, answer} = office
   const {address: path, evidenceId} = await answer('1.1', all)
   await submitted(office)
@@ -143,7 +143,7 @@ test('withdrawing evidence after approval changes neither score nor document, an
 })
 
 test('an item that lost its evidence after the review can be completed with other evidence, and its answer stays locked', async (t) => {
-  const office = await pmqaOffice(t)
+  const office = await setUpPmqaYear(t)
   const {hr, post, answer} = office
   const {address: path, evidenceId} = await answer('1.1', all)
   t.is((await hr.get(`${path}/answer`)).status, 404)
@@ -162,7 +162,7 @@ test('an item that lost its evidence after the review can be completed with othe
 })
 
 test('a PMQA year’s page shows its compliance results', async (t) => {
-  const office = await pmqaOffice(t, 2569)
+  const office = await setUpPmqaYear(t, 2569)
   const {deps, hr, year} = office
   await office.answer('1.1', all)
   await submitted(office)
@@ -173,7 +173,7 @@ test('a PMQA year’s page shows its compliance results', async (t) => {
 })
 
 test('a new year copies draft answers and open actions from the previous year, and shows that year’s score for comparison', async (t) => {
-  const office = await pmqaOffice(t, 2569)
+  const office = await setUpPmqaYear(t, 2569)
   const {hr, head, year, answer, open} = office
   const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', ownerId: head.accountId, dueOn: '30/9/2572'}
@@ -193,19 +193,22 @@ test('a new year copies draft answers and open actions from the previous year, a
 })
 
 test('evidence for an unfinished improvement action is copied to the next year, but evidence for a self-assessment answer is not', async (t) => {
-  const {hr, head, year, answer, open} = await pmqaOffice(t, 2569)
+  const {hr, head, year, answer, open} = await setUpPmqaYear(t, 2569)
   const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', action: 'ทบทวนทิศทาง', ownerId: head.accountId, dueOn: '30/9/2572'}
   await postExpectingRedirect(t, hr, `${path}/pmqa/gap`, gap)
   for (const item of [path, (await year.item('+1')).address])
-    t.is((await hr.upload(`${item}/file`, {title: 'ร่าง', onDay: '1/1/2569'}, pdfNamed('ร่างทิศทาง.pdf'))).status, 303)
+    t.is(
+      (await hr.upload(`${item}/file`, {title: 'ร่าง', onDay: '1/1/2569'}, buildNamedPdfUpload('ร่างทิศทาง.pdf'))).status,
+      303,
+    )
   const next = await open('pmqa', 2570, true)
   t.regex((await hr.get((await next.item('+1')).address)).text, /ร่างทิศทาง\.pdf/)
   t.notRegex((await hr.get((await next.item('1.1')).address)).text, /ร่างทิศทาง\.pdf/)
 })
 
 test('a year’s own checklist file defines its scoring levels, and an item without check points is reported', async (t) => {
-  const {deps, hr, open, post} = await pmqaOffice(t, 2569)
+  const {deps, hr, open, post} = await setUpPmqaYear(t, 2569)
   const folder = join(deps.config.dataDir, 'duties', 'pmqa')
   mkdirSync(folder, {recursive: true})
   const levels = shipped.more.levels.map((level) => ({...level, name: `ขั้น ${level.name}`}))
@@ -222,7 +225,7 @@ test('a year’s own checklist file defines its scoring levels, and an item with
 })
 
 test('the PMQA score is copied to the province’s performance agreement without manual entry', async (t) => {
-  const office = await pmqaOffice(t)
+  const office = await setUpPmqaYear(t)
   const {deps, province, hr, year, step, answer, decide} = office
   const agreement = await postExpectingRedirect(t, hr, '/agreements', {
     kind: 'public-sector-development.province',
@@ -260,7 +263,7 @@ test('the PMQA score is copied to the province’s performance agreement without
 
 inLibreOffice(test)('answers of maximum length fit on two pages in LibreOffice', async (t) => {
   t.timeout(180_000)
-  const {deps, hr, year, answer, bySystem} = await pmqaOffice(t)
+  const {deps, hr, year, answer, bySystem} = await setUpPmqaYear(t)
   const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
   const taking = (lines: number) => {
     const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
@@ -297,7 +300,7 @@ inLibreOffice(test)('answers of maximum length fit on two pages in LibreOffice',
 })
 
 test('a review is refused if the assessment has changed since its form was opened', async (t) => {
-  const {hr, year, post, answer} = await pmqaOffice(t)
+  const {hr, year, post, answer} = await setUpPmqaYear(t)
   await answer('1.1', all)
   t.is((await post(hr, `${year.address}/pmqa/review`, {version: '0'})).status, 409)
   t.is((await post(hr, `${year.address}/pmqa/review`)).status, 303)

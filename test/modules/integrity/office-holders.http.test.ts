@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {scan} from '../../support/moving-in/case.ts'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const governor = 'เกรียง ใจดี'
@@ -9,7 +9,7 @@ const screening = {marks: ['signed', 'identified', 'enough'], end: 'other-comman
 
 /** Sets up an office in which only the head of HR has an account. */
 async function office(t: ExecutionContext) {
-  const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t, {today: '2027-01-25'})
   await start()
   const province = (await addUnits()).named('จังหวัดยโสธร').id
   const hr = await as('hr-head', province)

@@ -7,11 +7,11 @@ import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {
   appealRulingInput,
-  decidingOffice,
   offenceInput,
   reprimandInput,
   salaryDeductionInput,
   salaryReductionInput,
+  setUpDisciplinaryDecisionOffice,
 } from '../../support/services/disciplinary-decisions.ts'
 
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
@@ -83,7 +83,7 @@ test('a resolution’s text overrides a stored guilt or penalty that contradicts
 })
 
 test('the cited section must match the penalty’s severity and be on the office’s list', async (t) => {
-  const {minor, serious, colleague, officer} = await decidingOffice(t)
+  const {minor, serious, colleague, officer} = await setUpDisciplinaryDecisionOffice(t)
   const slight = await minor()
   const grave = await serious('ปลดออก', await colleague('ร้าย แรงจริง'))
   for (const section of ['85 (5)', 'ม.๘๕(๕)', '82 (2) และ 85 (5)', 'ตามระเบียบ'])
@@ -110,7 +110,7 @@ test('the cited section must match the penalty’s severity and be on the office
 })
 
 test('the personnel file entry of a salary deduction shows its amount and months, and clerks cannot change or remove it', async (t) => {
-  const {minor, colleague, notesAddress: notesPath, head, officer} = await decidingOffice(t)
+  const {minor, colleague, notesAddress: notesPath, head, officer} = await setUpDisciplinaryDecisionOffice(t)
   await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const clerk = await colleague('ธุรการ หน่วยงาน', ['agency-hr-clerk'])
   const [note] = (await clerk.getJson(notesPath)).json().items
@@ -126,7 +126,7 @@ test('the personnel file entry of a salary deduction shows its amount and months
 })
 
 test('the paying office must be notified of a salary deduction and of its cancellation before the docket is closed', async (t) => {
-  const {minor, officer} = await decidingOffice(t)
+  const {minor, officer} = await setUpDisciplinaryDecisionOffice(t)
   const {id, take, send, paper, nextSteps} = await minor()
   const isTask = async () => (await officer.get('/')).text.includes(`/${id}/steps/new/payer-told`)
   await take('penalty-ordered', salaryDeductionInput)
@@ -146,7 +146,7 @@ test('the paying office must be notified of a salary deduction and of its cancel
 })
 
 async function lowered(t: ExecutionContext, first: Record<string, string>, second: Record<string, string>) {
-  const office = await decidingOffice(t)
+  const office = await setUpDisciplinaryDecisionOffice(t)
   const docket = await (first.penalty === 'ไล่ออก' ? office.serious() : office.minor())
   await docket.take('penalty-ordered', first)
   await docket.take('appealed')
@@ -181,7 +181,7 @@ test('a salary reduction changed to a reprimand restores the salary from the ori
 })
 
 test('a salary deduction reduced on appeal must be smaller than the original deduction', async (t) => {
-  const {take, send} = await (await decidingOffice(t)).minor()
+  const {take, send} = await (await setUpDisciplinaryDecisionOffice(t)).minor()
   await take('penalty-ordered', {...salaryDeductionInput, cutPercent: '2'})
   await take('appealed')
   await take('appeal-decided', {...appealRulingInput, outcome: 'reduced', penalty: salaryDeductionInput.penalty})
@@ -191,7 +191,7 @@ test('a salary deduction reduced on appeal must be smaller than the original ded
 })
 
 test('a salary deduction raised by a higher authority runs from the month of the new order', async (t) => {
-  const {minor, deps, head, notesAddress: notesPath} = await decidingOffice(t)
+  const {minor, deps, head, notesAddress: notesPath} = await setUpDisciplinaryDecisionOffice(t)
   const {take} = await minor()
   await take('penalty-ordered', {...salaryDeductionInput, cutPercent: '2'})
   await take('reported-up', {to: 'ministry-subcommittee'})
@@ -202,7 +202,7 @@ test('a salary deduction raised by a higher authority runs from the month of the
 })
 
 test('a manually entered order number is rejected if the register has already issued it', async (t) => {
-  const {minor, orders, officer, chief, governor} = await decidingOffice(t)
+  const {minor, orders, officer, chief, governor} = await setUpDisciplinaryDecisionOffice(t)
   await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const second = await minor()
   const third = await minor()
@@ -223,7 +223,7 @@ test('a manually entered order number is rejected if the register has already is
 })
 
 test('a manually entered number may leave a gap in the register, but a number far ahead requires confirmation', async (t) => {
-  const {minor} = await decidingOffice(t)
+  const {minor} = await setUpDisciplinaryDecisionOffice(t)
   await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const {send, take} = await minor()
   t.regex((await send('discharged', {...innocent, letter: '7000/2570', confirmed: 'none'})).text, /ห่างจากเลขล่าสุด/)
@@ -232,7 +232,7 @@ test('a manually entered number may leave a gap in the register, but a number fa
 })
 
 test('a numbered document cannot be numbered again', async (t) => {
-  const {minor, officer} = await decidingOffice(t)
+  const {minor, officer} = await setUpDisciplinaryDecisionOffice(t)
   const {id, take, page} = await minor()
   await take('penalty-ordered', salaryDeductionInput)
   const [step] = (await page()).steps
@@ -241,7 +241,7 @@ test('a numbered document cannot be numbered again', async (t) => {
 })
 
 test('a delegation or acting appointment cannot reuse another order’s number, and a number far beyond the last one issued requires confirmation', async (t) => {
-  const {minor, governor, chief, province} = await decidingOffice(t)
+  const {minor, governor, chief, province} = await setUpDisciplinaryDecisionOffice(t)
   await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const days = {orderedOn: '15/1/2570', fromDay: '15/1/2570'}
   const mandate = {

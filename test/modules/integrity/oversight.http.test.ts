@@ -1,8 +1,8 @@
 import test from 'ava'
 import {docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
-import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
-import {decidingOffice, salaryReductionInput} from '../../support/services/disciplinary-decisions.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
+import {salaryReductionInput, setUpDisciplinaryDecisionOffice} from '../../support/services/disciplinary-decisions.ts'
 
 const order = {...salaryReductionInput, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'}
 
@@ -22,11 +22,11 @@ test('the chief auditor is alerted to a withdrawn docket and can reinstate it fo
   t.like(await page(), {state: 'received', reinstatement: null, withdrawnFor: null})
   t.is((await auditor.get(address)).status, 404)
   t.is((await head.post(href, {reason: docketCorrectionReason})).status, 409)
-  t.regex(String(await alertTexts(head)), /คืนสถานะแฟ้ม/)
+  t.regex(String(await readOpenAlertTexts(head)), /คืนสถานะแฟ้ม/)
 })
 
 test('reinstating a docket does not restore an order whose number has been reused, even if an earlier release withdrew it', async (t) => {
-  const {deps, minor, head, file} = await decidingOffice(t)
+  const {deps, minor, head, file} = await setUpDisciplinaryDecisionOffice(t)
   const {address, fromPaper, page} = await minor()
   const {state} = await page()
   await fromPaper('penalty-ordered', order)
@@ -40,7 +40,7 @@ test('reinstating a docket does not restore an order whose number has been reuse
 
 test('an action that hides an accusation or excludes an oversight officer raises an alert, but routine work does not', async (t) => {
   const {deps, docket, head, chief, governor} = await docketOffice(t)
-  const latest = async () => (await alertTexts(head))[0] ?? ''
+  const latest = async () => (await readOpenAlertTexts(head))[0] ?? ''
   const {address, reference, put, take} = await docket()
   await take('note', {words: 'ก'})
   await (await docket()).take('joined', {reference})

@@ -1,15 +1,15 @@
 // Tests that a second person reviews what a case manager does alone, even when the case concerns the chief auditor.
 import test, {type ExecutionContext} from 'ava'
 import {readPageJson} from '../../support/audit/audit-plans.ts'
-import {dismissComplaintInput, openFourAccountCase} from '../../support/integrity/small-case.ts'
+import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/integrity/small-case.ts'
 import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
-import {hrPaperOffice} from '../../support/personnel/hr-papers.ts'
-import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
+import {setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function withCase(t: ExecutionContext, against: 'auditor' | 'clerk' | 'governor') {
-  const office = await hrPaperOffice(t)
+  const office = await setUpHrOfficeForPaperEntry(t)
   const governor = await office.account('governor', office.governor)
-  const docket = await openFourAccountCase(office, office[against])
+  const docket = await openComplaintInMinimalOffice(office, office[against])
   const moveReceipt = () => office.send(`${docket.path}/correction`, {receivedOn: '1/3/2559', reason: 'พิมพ์ผิด'}, [])
   const tell = (what: string) => office.send(`${docket.path}/steps/new/told`, {what, words: 'ยุติเรื่องแล้ว'}, [])
   return {...office, ...docket, governor, moveReceipt, tell}
@@ -25,7 +25,7 @@ test('an alert about a case gives the governor access to read the case and ackno
   t.truthy(alerts[0]?.id)
   t.is((await governor.client.get(path)).status, 200)
   t.not((await governor.client.get(`${path}/correction`)).status, 200)
-  t.deepEqual(await alertTexts(auditor.client), [])
+  t.deepEqual(await readOpenAlertTexts(auditor.client), [])
   t.is((await auditor.client.get(path)).status, 404)
 })
 
@@ -33,7 +33,7 @@ test('an alert does not open a case to a governor whom the case concerns', async
   const {governor, auditor, path, moveReceipt} = await withCase(t, 'governor')
   t.is((await moveReceipt()).status, 303)
   t.is((await readOpenAlerts(auditor.client)).length, 1)
-  t.deepEqual(await alertTexts(governor.client), [])
+  t.deepEqual(await readOpenAlertTexts(governor.client), [])
   t.is((await governor.client.get(path)).status, 404)
 })
 
@@ -42,9 +42,9 @@ const earlyResult = 'แจ้งผลการพิจารณาแก่�
 test('notifying the complainant of a result before any decision raises an alert, but a progress notification does not', async (t) => {
   const {governor, tell} = await withCase(t, 'auditor')
   t.is((await tell('progress')).status, 303)
-  t.deepEqual(await alertTexts(governor.client), [])
+  t.deepEqual(await readOpenAlertTexts(governor.client), [])
   t.is((await tell('result')).status, 303)
-  t.deepEqual(await alertTexts(governor.client), [earlyResult])
+  t.deepEqual(await readOpenAlertTexts(governor.client), [earlyResult])
 })
 
 test('correcting a progress notification into a result before any decision raises an alert', async (t) => {
@@ -52,14 +52,14 @@ test('correcting a progress notification into a result before any decision raise
   await tell('progress')
   const [{correct}] = (await readPageJson(hr, path)).steps
   t.is((await send(correct, {what: 'result', reason: 'เลือกผิด'}, [])).status, 303)
-  t.deepEqual(await alertTexts(governor.client), [earlyResult])
+  t.deepEqual(await readOpenAlertTexts(governor.client), [earlyResult])
 })
 
 test('notifying the complainant of a decided case’s result raises no alert', async (t) => {
   const {governor, record, tell} = await withCase(t, 'clerk')
   await record('screened', dismissComplaintInput)
   t.is((await tell('result')).status, 303)
-  t.false((await alertTexts(governor.client)).includes(earlyResult))
+  t.false((await readOpenAlertTexts(governor.client)).includes(earlyResult))
 })
 
 test('if nobody else can verify the scan of a signed document, the case manager can give the governor read access to do so', async (t) => {

@@ -2,11 +2,11 @@ import test from 'ava'
 import {newId} from '#lib'
 import {findCurrentEntry, findEntryIdsWrittenByOrders} from '#modules/personnel/entry/entry.store.ts'
 import {nextOrderNumber} from '#services/registers'
-import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 for (const isChanged of [false, true])
   test(`the upgrade rewrites a salary deduction’s file entry from its order, with amount and months${isChanged ? ', though a clerk changed it' : ''}`, async (t) => {
-    const db = await releasedDatabase(t, 2)
+    const db = await openReleasedDatabase(t, 2)
     const notes = db.selectFrom('officialEntry').selectAll().where('kind', '=', 'penalty')
     const note = await notes.where('details', 'like', '%ตัดเงินเดือน%').executeTakeFirstOrThrow()
     const first = db.updateTable('officialEntry').where('id', '=', note.id)
@@ -30,11 +30,11 @@ for (const isChanged of [false, true])
   })
 
 test('a database from before there were dockets is upgraded', async (t) => {
-  await t.notThrowsAsync(upgradeTestDatabase(await releasedDatabase(t, 1)))
+  await t.notThrowsAsync(upgradeTestDatabase(await openReleasedDatabase(t, 1)))
 })
 
 test('after the upgrade, the register skips numbers that were entered manually on existing docket orders', async (t) => {
-  const db = await releasedDatabase(t, 2)
+  const db = await openReleasedDatabase(t, 2)
   await db
     .updateTable('docketStep')
     .set({letter: 'คำสั่งจังหวัด ที่ ๑๙๐๐/๒๕๖๙'})

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
-import {readableNationalId} from '#modules/personnel'
+import {tryDecryptNationalId} from '#modules/personnel'
 import {confirmGrant, grantRole} from '#services/accounts'
 import {revokeGrant} from '#services/accounts/role-grant/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
@@ -9,7 +9,7 @@ import type {Client} from '../../support/app.ts'
 import {type Colleague, docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
 import {findDocketFormUrl, planDocketGuardJob, setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
-import {createCookieBrowser, withProvider} from '../../support/services/provider.ts'
+import {createCookieBrowser, startTestIdentityProvider} from '../../support/services/provider.ts'
 
 const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status
@@ -157,8 +157,8 @@ test('signing in through an identity provider with an assigned official’s nati
   const {address: path, page} = await docket()
   await head.postJson(`${path}/duties/new`, {official: member.name})
   const file = deps.db.selectFrom('official').selectAll().where('id', '=', member.officialId)
-  const provider = await withProvider(t, deps, nobody.url)
-  provider.people.him = {pid: readableNationalId(deps.keys, await file.executeTakeFirstOrThrow())}
+  const provider = await startTestIdentityProvider(t, deps, nobody.url)
+  provider.people.him = {pid: tryDecryptNationalId(deps.keys, await file.executeTakeFirstOrThrow())}
   const his = createCookieBrowser(nobody.url)
   await his.signOn('him')
   t.is((await his.go(path)).status, 404)

@@ -12,7 +12,7 @@ import {
   outdatedNoticePattern,
   postResultsGrid,
   previewResultsImport,
-  resultsOffice,
+  setUpAgreementResultsOffice,
 } from '../../support/performance/period-results.ts'
 
 /**
@@ -20,7 +20,7 @@ import {
  * of 21 and 20.
  */
 async function cascaded(t: ExecutionContext, rollUp: string) {
-  const office = await resultsOffice(t)
+  const office = await setUpAgreementResultsOffice(t)
   const {hr, id, drafted, signedOnPaper, send, step, deps} = office
   const top = await drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   await postExpectingRedirect(t, hr.client, `${top}/indicators`, {...caseCountIndicatorInput, weight: '100'})
@@ -141,14 +141,14 @@ test('a combined result keeps its calculation method if the agreement is too old
 })
 
 test('percentages without a numerator and denominator cannot be rolled up as a sum', async (t) => {
-  const {hr, measured} = await resultsOffice(t)
+  const {hr, measured} = await setUpAgreementResultsOffice(t)
   const [{measure}] = (await readAgreementPage(hr, await measured())).indicators
   t.regex((await hr.client.post(measure, {rollUp: 'sum', version: '2'})).text, /บวกกันไม่ได้/)
   await postExpectingRedirect(t, hr.client, measure, {rollUp: 'mean', version: '2'})
 })
 
 test('an indicator that is not yet due has no score or weight, and a due indicator cannot be deferred', async (t) => {
-  const {clerk, governor, measured, signedOnPaper, send, deps} = await resultsOffice(t)
+  const {clerk, governor, measured, signedOnPaper, send, deps} = await setUpAgreementResultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
   const later = (row: number) => ({[`notDue${row}`]: 'yes', [`note${row}`]: 'ประกาศผลเดือนสิงหาคม'})
@@ -176,7 +176,7 @@ test('an indicator that is not yet due has no score or weight, and a due indicat
 })
 
 test('a falling cumulative figure requires confirmation, but a ratio that falls because its denominator grew does not', async (t) => {
-  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const {clerk, measured, signedOnPaper} = await setUpAgreementResultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
   const next = `${path}/reports/9`
@@ -195,7 +195,7 @@ test('a falling cumulative figure requires confirmation, but a ratio that falls 
 })
 
 test('documents show who signed and when, and a score changed by an amendment also shows the reported score', async (t) => {
-  const {hr, drafted, signedOnPaper, proposed, pageVersion} = await resultsOffice(t)
+  const {hr, drafted, signedOnPaper, proposed, pageVersion} = await setUpAgreementResultsOffice(t)
   const path = await drafted()
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...caseCountIndicatorInput, weight: '100'})
   const report = await signedOnPaper(path)

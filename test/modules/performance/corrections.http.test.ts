@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {scoreAndReviewAppraisal, screeningCommittee} from '../../support/integrity/screening.ts'
+import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
 import {person} from '../../support/people.ts'
 import {
-  appraisalOffice,
   loadOfficialAppraisal,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
   provinceName,
   runJobsOrFail,
+  setUpAppraisalOffice,
   treasury,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
@@ -17,8 +17,8 @@ const reason = 'บันทึกผิด'
 const day = '5/4/2570'
 
 async function reviewedForm(t: ExecutionContext) {
-  const office = await appraisalOffice(t)
-  const round = await openRound(t, office)
+  const office = await setUpAppraisalOffice(t)
+  const round = await openTestAppraisalRound(t, office)
   const path = await scoreAndReviewAppraisal(t, office, office.official.id, '4')
   return {...office, round, path, form: async () => (await loadOfficialAppraisal(office.deps, office.official.id)).form}
 }
@@ -76,7 +76,7 @@ test('only the official can withdraw their grievance, and only HR can undo its o
 test('a screening committee’s opinion can be withdrawn, and the decision on it corrected', async (t) => {
   const office = await reviewedForm(t)
   const {deps, nobody, hr, official, round, form} = office
-  const {committeeId, meetingId, secretary, member} = await screeningCommittee(t, office)
+  const {committeeId, meetingId, secretary, member} = await setUpAppraisalScreeningCommittee(t, office)
   await postWithCurrentVersion(t, hr, `${round}/screening`, {committeeId})
   const {id, roundId} = await form()
   const opinion = async () => (await hr.getJson(`/appraisal/calibration?round=${roundId}`)).json().screening.opinions[0]
@@ -101,9 +101,9 @@ test('a screening committee’s opinion can be withdrawn, and the decision on it
 })
 
 test('withdrawing a unit’s wrongly named appraiser restores the previous appraiser', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, clerk, id, official, colleague} = office
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const path = '/appraisal/assessors'
   await postAcceptedForm(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/10/2569', assessor: 'มานะ อดทน'})
   await postAcceptedForm(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/12/2569', assessor: 'ชูใจ รักวัฒนธรรม'})

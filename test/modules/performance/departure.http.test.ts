@@ -6,15 +6,15 @@ import {clientForAccountId, person} from '../../support/people.ts'
 import {agreementIndicatorInputs, agreementOffice} from '../../support/performance/agreements.ts'
 import {
   appraisalIndicatorInput,
-  appraisalOffice,
   cultureOfficeName,
   loadOfficialAppraisal,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
+  setUpAppraisalOffice,
   treasury,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
-import {responsibilityHolder, setUpDepartures} from '../../support/personnel/departures.ts'
+import {buildTestResponsibilityHolder, setUpDepartures} from '../../support/personnel/departures.ts'
 import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {submitWithOverrides} from '../../support/salary/salary.ts'
@@ -22,8 +22,8 @@ import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 /** Sets up an appraisal round whose period has ended. Today is 5 April 2570. */
 async function endedRound(t: ExecutionContext) {
-  const office = await appraisalOffice(t)
-  await openRound(t, office)
+  const office = await setUpAppraisalOffice(t)
+  await openTestAppraisalRound(t, office)
   const form = ({id}: {id: string}) => loadOfficialAppraisal(office.deps, id)
   async function score(by: Client, whom: {id: string}) {
     const {share} = await form(whom)
@@ -81,7 +81,9 @@ test('a pending appraisal review is reassigned when the reviewer leaves, but a r
   const {address, share} = await form(official)
   await postWithCurrentVersion(t, hr, `${share()}/assessor`, {assessor: 'มานะ อดทน', reason: 'ผู้มอบหมายงาน'})
   await score(colleague.client, official)
-  t.like(await (await kind('performance', 'appraisalReview')).of(responsibilityHolder(head.id)), [{href: address}])
+  t.like(await (await kind('performance', 'appraisalReview')).of(buildTestResponsibilityHolder(head.id)), [
+    {href: address},
+  ])
   await leave(head.id, '3/4/2570')
   await night()
   t.regex((await governor.get('/appraisals/to-review')).text, /วีระ/)
@@ -95,11 +97,11 @@ test('an appraiser’s work can be handed over after the appraiser has left, but
   await leave(head.id, '1/4/2570')
   await night()
   const {of, pass} = await kind('performance', 'appraisal')
-  const from = responsibilityHolder(head.id)
+  const from = buildTestResponsibilityHolder(head.id)
   const [own, other] = await of(from)
   t.like(other, {href: (await form(official)).address, isPassable: true})
-  await t.throwsAsync(pass(own!.id, from, responsibilityHolder(colleague.id)), {instanceOf: Refusal})
-  await pass(other!.id, from, responsibilityHolder(colleague.id))
+  await t.throwsAsync(pass(own!.id, from, buildTestResponsibilityHolder(colleague.id)), {instanceOf: Refusal})
+  await pass(other!.id, from, buildTestResponsibilityHolder(colleague.id))
   await night()
   t.is((await of(from)).length, 1)
   await score(colleague.client, official)
@@ -111,10 +113,10 @@ test('a unit’s appraiser can be replaced from a given date or removed on leavi
   const naming = {unitId: id(treasury), assessor: 'ชูใจ รักวัฒนธรรม', fromDay: '1/4/2570', reason: 'มอบหมาย'}
   await postAcceptedForm(t, hr, '/appraisal/assessors', naming)
   const plan = await postAcceptedForm(t, official.client, '/duties/development/plans')
-  const from = responsibilityHolder(otherHead.id)
+  const from = buildTestResponsibilityHolder(otherHead.id)
   t.like(await (await kind('development', 'individualPlan')).of(from), [{href: plan}])
   const {of, pass} = await kind('performance', 'unitAssessor')
-  await pass((await of(from))[0]!.id, from, responsibilityHolder(colleague.id), '2027-04-03')
+  await pass((await of(from))[0]!.id, from, buildTestResponsibilityHolder(colleague.id), '2027-04-03')
   await night()
   t.deepEqual(
     [await of(from), (await colleague.client.get(plan)).status, (await head.client.get(plan)).status],
@@ -134,8 +136,8 @@ test('an indicator of a signed agreement can be reassigned, and its owner loses 
   await deps.db.updateTable('indicator').set({recordedAt: '2026-10-01T03:00:00.000Z'}).execute()
   const row = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
   const path = `/indicators/${row.id}`
-  const from = responsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'วีระ'}))
-  const to = responsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'มานะ'}))
+  const from = buildTestResponsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'วีระ'}))
+  const to = buildTestResponsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'มานะ'}))
   const successor = hr.client.as((await person(deps, {officialId: to.officialId})).cookie)
   const input = {owner: 'วีระ ใจดี', reason: 'มอบหมายงาน'}
   t.true((await hr.client.get(path)).text.includes(`${path}/owner`))

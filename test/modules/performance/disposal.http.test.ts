@@ -8,20 +8,20 @@ import {testDeps} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {screeningCommittee} from '../../support/integrity/screening.ts'
+import {setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalIndicatorInput,
-  appraisalOffice,
   loadOfficialAppraisal,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
   provinceName,
   runJobsOrFail,
+  setUpAppraisalOffice,
   treasury,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
-import {disposalListActions, privacyRootPath} from '../../support/privacy/disposals.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
 import {
   findColumnsMatching,
   findRowsContaining,
@@ -43,9 +43,9 @@ const idOf = (address: string) => address.split('/').at(-1) ?? ''
  * official.
  */
 async function toldRound(t: ExecutionContext) {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, nobody, id, hr, head, official, governor} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await postAcceptedForm(t, hr, `${round}/reminders/agree`)
   const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
   await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {
@@ -66,7 +66,7 @@ async function toldRound(t: ExecutionContext) {
     .set({scoredAt: '2027-04-01T03:00:00.000Z'})
     .where('scoredAt', 'is not', null)
     .execute()
-  const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
+  const {committeeId, meetingId, secretary} = await setUpAppraisalScreeningCommittee(t, office)
   await postAcceptedForm(t, hr, `${round}/screening`, {committeeId, version: '0'})
   await postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, form: idOf(path), agrees: 'yes', opinion: word})
   await deps.db.updateTable('appraisal').set({state: 'reviewed'}).execute()
@@ -82,7 +82,7 @@ async function toldRound(t: ExecutionContext) {
   })
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
     nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
-  const steps = disposalListActions(t, deps, {chief: await as('head-of-office'), governor})
+  const steps = createRecordDisposalActions(t, deps, {chief: await as('head-of-office'), governor})
   return {
     ...office,
     ...steps,

@@ -6,14 +6,14 @@ import {
   caseCountIndicatorInput,
   indicatorFormulaInput,
   postResultsGrid,
-  resultsOffice,
+  setUpAgreementResultsOffice,
 } from '../../support/performance/period-results.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const errorsIn = ({text}: {text: string}) => (text.match(/class="field-error/g) ?? []).length
 
 test('all results of a period are entered in one form, and scored against the targets of that period', async (t) => {
-  const {clerk, measured, signedOnPaper, deps} = await resultsOffice(t)
+  const {clerk, measured, signedOnPaper, deps} = await setUpAgreementResultsOffice(t)
   const report = await signedOnPaper(await measured())
   t.is((await postResultsGrid(clerk, report, {numerator1: '206', denominator1: '250', value2: '22'})).status, 303)
   t.like((await readAgreementPage(clerk, report)).items, [
@@ -34,7 +34,7 @@ test('all results of a period are entered in one form, and scored against the ta
 })
 
 test('all errors in the results grid are shown together at their cells, and nothing is saved', async (t) => {
-  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const {clerk, measured, signedOnPaper} = await setUpAgreementResultsOffice(t)
   const report = await signedOnPaper(await measured())
   const wrong = await postResultsGrid(clerk, report, {numerator1: '206', value2: 'สามสิบ', value3: 'yes'})
   t.deepEqual([wrong.status, errorsIn(wrong)], [422, 2])
@@ -53,7 +53,7 @@ test('all errors in the results grid are shown together at their cells, and noth
 })
 
 test('the results grid rejects a stale form, a future period, a submitted report and a read-only user', async (t) => {
-  const {clerk, head, governor, measured, signedOnPaper, send} = await resultsOffice(t)
+  const {clerk, head, governor, measured, signedOnPaper, send} = await setUpAgreementResultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
   await postResultsGrid(head, report, {value1: '80', value2: '22', value3: 'no'})
@@ -70,7 +70,7 @@ test('the results grid rejects a stale form, a future period, a submitted report
 })
 
 test('an implausible result (824 %, or ten times the previous period’s value) needs one confirmation', async (t) => {
-  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const {clerk, measured, signedOnPaper} = await setUpAgreementResultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
   const high = await postResultsGrid(clerk, report, {value1: '824', value2: '22'})
@@ -101,7 +101,7 @@ test('an implausible result (824 %, or ten times the previous period’s value) 
 })
 
 test('period targets are validated, converted when the scale changes, and locked once the agreement is signed', async (t) => {
-  const {hr, clerk, measured, signedOnPaper, pageVersion} = await resultsOffice(t)
+  const {hr, clerk, measured, signedOnPaper, pageVersion} = await setUpAgreementResultsOffice(t)
   const path = await measured()
   const [, second, third] = (await readAgreementPage(hr, path)).indicators
   const targets = (...values: number[]) =>
@@ -133,7 +133,7 @@ test('period targets are validated, converted when the scale changes, and locked
 })
 
 test('a signed amendment can add interim targets to an agreement in force, and existing results are then rescored', async (t) => {
-  const {hr, drafted, proposed, pageVersion, deps} = await resultsOffice(t)
+  const {hr, drafted, proposed, pageVersion, deps} = await setUpAgreementResultsOffice(t)
   const path = await drafted()
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...caseCountIndicatorInput, weight: '100'})
   await proposed(path)
@@ -156,7 +156,7 @@ test('a signed amendment can add interim targets to an agreement in force, and e
 })
 
 test('the province is offered the combined value of its agencies’ results, and that value is flagged as outdated when their results change', async (t) => {
-  const {hr, id, drafted, measured, signedOnPaper, send, step, deps} = await resultsOffice(t)
+  const {hr, id, drafted, measured, signedOnPaper, send, step, deps} = await setUpAgreementResultsOffice(t)
   const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
   await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
@@ -193,7 +193,7 @@ test('the province is offered the combined value of its agencies’ results, and
 })
 
 test('report and indicator pages link only to the results grid, which accepts evidence with a result or afterwards', async (t) => {
-  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const {clerk, measured, signedOnPaper} = await setUpAgreementResultsOffice(t)
   const report = await signedOnPaper(await measured())
   const {href, record} = (await readAgreementPage(clerk, report)).items[1]
   for (const path of [report, href]) {

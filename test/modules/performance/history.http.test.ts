@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
 import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
+import {openTestAppraisalRound, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
 
 async function toldIn(deps: Deps, subject: string) {
   const rows = await deps.db
@@ -29,8 +29,8 @@ test('the history of an agreement names a changed indicator, with what changed a
 })
 
 test('scores and ratings, which are confidential until released, appear in the history of the result and not of the appraisal form', async (t) => {
-  const office = await appraisalOffice(t)
-  await openRound(t, office)
+  const office = await setUpAppraisalOffice(t)
+  await openTestAppraisalRound(t, office)
   await scoreAndReviewAppraisal(t, office, office.official.id, '4')
   const fields = async (subject: string) =>
     (await toldIn(office.deps, subject)).flatMap(({before, after}) => Object.keys({...before, ...after}))

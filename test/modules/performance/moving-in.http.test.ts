@@ -1,9 +1,9 @@
 import test from 'ava'
 import {enterExistingAgreement} from '../../support/moving-in/yearly.ts'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 
 test('the head of HR of a new office enters a signed agreement in five forms, and corrects its date of signature', async (t) => {
-  const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t, {today: '2027-01-25'})
   await start()
   await addUnits()
   const idOf = async (name: string) =>

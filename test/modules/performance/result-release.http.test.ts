@@ -4,22 +4,22 @@ import {roundsPath} from '#modules/salary/round/round.ts'
 import {checkAndListRuleResults} from '../../duties/scenarios.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {scoreAndReviewAppraisal, screeningCommittee} from '../../support/integrity/screening.ts'
+import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
 import {
   appraisalIndicatorInput,
-  appraisalOffice,
   loadOfficialAppraisal,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
+  setUpAppraisalOffice,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {readPageModel, submitWithOverrides} from '../../support/salary/salary.ts'
 
 test('a round in which only some results were announced shows how many officials were notified, and can be given a screening committee', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, official, colleague, head, otherHead} = office
-  const round = await openRound(t, office)
-  const {committeeId} = await screeningCommittee(t, office)
+  const round = await openTestAppraisalRound(t, office)
+  const {committeeId} = await setUpAppraisalScreeningCommittee(t, office)
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   await postAcceptedForm(t, hr, `${round}/results`)
   t.is((await hr.getJson(round)).json().status.label, 'แจ้งผลแล้ว 1 จาก 4 คน')
@@ -41,9 +41,9 @@ test('a round in which only some results were announced shows how many officials
 })
 
 test('results that are ready for release appear on HR’s home page, with a link to their round', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {hr, official, clerk} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const tile = async (client: typeof hr) =>
     (await client.get('/')).text.match(/href="([^"]+)"(?:(?!href=)[\s\S])*?แจ้งผลการประเมิน/)?.[1]
   t.is(await tile(hr), undefined, 'nobody is scored')
@@ -55,9 +55,9 @@ test('results that are ready for release appear on HR’s home page, with a link
 })
 
 test('a scored appraisal links the appraiser to the next official who awaits a score', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, head, official, colleague} = office
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const first = await loadOfficialAppraisal(deps, official.id)
   const second = await loadOfficialAppraisal(deps, colleague.id)
   const following = async (path: string) => (await head.client.getJson(path)).json().following
@@ -73,9 +73,9 @@ test('a scored appraisal links the appraiser to the next official who awaits a s
 })
 
 test('a round with released results links to the salary round, and its salary annex can still be downloaded at its URL', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, head, official} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   const path = `${round}/salary-annex.xlsx`
   t.is((await hr.get(path)).status, 409, 'nobody is told yet')
@@ -102,8 +102,8 @@ test('a round with released results links to the salary round, and its salary an
 })
 
 test('creating the appraisal forms is the primary button of an announced round, and a secondary button afterwards', async (t) => {
-  const office = await appraisalOffice(t)
-  const round = await openRound(t, office)
+  const office = await setUpAppraisalOffice(t)
+  const round = await openTestAppraisalRound(t, office)
   const buttonOf = async (text: string) =>
     (await office.hr.get(round)).text.match(new RegExp(`<summary class="([^"]+)">${text}`))?.[1]
   t.is(await buttonOf('ปรับตามทะเบียน'), 'btn')
@@ -116,9 +116,9 @@ test('creating the appraisal forms is the primary button of an announced round, 
 })
 
 test('results announced on time but released in Mukda a week later meet the deadline once HR corrects the release date', async (t) => {
-  const office = await appraisalOffice(t, {today: '2027-06-06'})
+  const office = await setUpAppraisalOffice(t, {today: '2027-06-06'})
   const {deps, hr, official} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const path = `${round}/release-date`
   const result = async () => (await checkAndListRuleResults(office, 'civil-service/appraisal-round-held'))[0]
   const correctTo = async (toldOn: string) =>

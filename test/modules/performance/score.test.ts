@@ -5,7 +5,7 @@ import {
   calculateIndicatorScore,
   calculateWeightedScore,
   convertTargetsToScale,
-  levelPoints,
+  levelPointsByScale,
 } from '#modules/performance/indicator/score.ts'
 
 const units = (...values: number[]) => values.map((value) => value * 10_000)
@@ -54,7 +54,7 @@ function independent(points: readonly number[], targets: number[], value: number
 }
 
 const agreement = fc.constantFrom('1-5' as const, '50-75-100' as const).chain((scale) => {
-  const levels = levelPoints[scale].length
+  const levels = levelPointsByScale[scale].length
   const target = fc.oneof(fc.integer({min: -1000, max: 1000}), fc.integer({min: -1e15, max: 1e15}))
   const indicator = fc.record({
     targets: fc.uniqueArray(target, {minLength: levels, maxLength: levels}),
@@ -72,7 +72,7 @@ test('the scores of randomly generated agreements match an independent calculati
         const inOrder = targets.toSorted((a, b) => (falling ? b - a : a - b))
         const direction = falling ? 'falling' : 'rising'
         const score = calculateIndicatorScore({scale, direction, targets: inOrder, value})
-        t.is(score, independent(levelPoints[scale], inOrder, value, falling))
+        t.is(score, independent(levelPointsByScale[scale], inOrder, value, falling))
         return {weight, score}
       })
       const weights = rows.reduce((sum, {weight}) => sum + BigInt(weight), 0n)

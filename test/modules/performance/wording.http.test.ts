@@ -5,22 +5,27 @@ import {changeSettings} from '#services/settings'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
 import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {appraisalOffice, openRound, postWithCurrentVersion, provinceName} from '../../support/performance/appraisals.ts'
+import {
+  openTestAppraisalRound,
+  postWithCurrentVersion,
+  provinceName,
+  setUpAppraisalOffice,
+} from '../../support/performance/appraisals.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
+import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
 test('an edited announcement of an appraisal round cites the circular above its deadlines, and shows a warning until that source is confirmed', async (t) => {
-  const {deps, hr, governor, id} = await appraisalOffice(t)
+  const {deps, hr, governor, id} = await setUpAppraisalOffice(t)
   await postExpectingRedirect(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const round = (await hr.getJson('/appraisal?year=2570')).json().items[0].href
   const earlier = (await roundApproval.draw(deps.db, idOf(round), {}))?.document
   t.regex(earlier?.opening ?? '', /เป็นธรรม จังหวัดมุกดาหารจึงประกาศ/, 'an earlier request keeps its text')
   t.regex(JSON.stringify(earlier?.blocks.at(-1)), /ที่มา: .*ว 20/)
-  await rewordFrom(t, `${round}/proposal`, hr, governor)
+  await addSentenceViaWordingEditor(t, `${round}/proposal`, hr, governor)
   const request = await postExpectingRedirect(t, hr, `${round}/proposal`, {route: 'governor'})
   t.regex(
     await printedText(hr, `${request}/print`),
@@ -40,13 +45,13 @@ test('an edited announcement of an appraisal round cites the circular above its 
 })
 
 test('only HR sees the draft of the honours announcement, which is published with a signature block', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {hr, official, otherHead, clerk} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const print = `${round}/honours/print`
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   await postExpectingRedirect(t, hr, `${round}/results`)
-  await rewordFrom(t, `${round}/honours`, hr, otherHead.client)
+  await addSentenceViaWordingEditor(t, `${round}/honours`, hr, otherHead.client)
   t.regex(await printedText(hr, print), /วีระ ขยันยิ่ง/)
   for (const reader of [otherHead.client, official.client, clerk]) {
     for (const query of ['', '?as=word', '?edition=1']) t.is((await reader.get(print + query)).status, 404)
@@ -69,20 +74,20 @@ test('a clause added to an agreement’s wording appears in the approval request
   t.notRegex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม/)
   const earlier = await agreementApproval.draw(deps.db, idOf(agreement), {})
   t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')
-  const editor = await rewordFrom(t, `${agreement}/proposal`, hr.client, clerk.client)
+  const editor = await addSentenceViaWordingEditor(t, `${agreement}/proposal`, hr.client, clerk.client)
   for (const page of [await proposed(agreement), agreement])
     t.regex(await printedText(hr.client, `${page}/print`), addedSentence)
   t.is((await hr.client.get(editor)).status, 409)
 
   await postWithCurrentVersion(t, hr.client, `${agreement}/change`, {reason: 'งบประมาณลดลง'})
-  await rewordFrom(t, `${agreement}/proposal`, hr.client, clerk.client)
+  await addSentenceViaWordingEditor(t, `${agreement}/proposal`, hr.client, clerk.client)
   const {href} = (await hr.client.getJson(agreement)).json().indicators[0]
   await postWithCurrentVersion(t, hr.client, href, {...agreementIndicatorInputs[0], target1: '65'})
   t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedSentence)
 })
 
 test('the appraisal announcement for civil servants mentions position types, and the one for government employees does not', async (t) => {
-  const {deps, hr, id} = await appraisalOffice(t)
+  const {deps, hr, id} = await setUpAppraisalOffice(t)
   await postExpectingRedirect(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const rounds = await deps.db.selectFrom('appraisalRound').select(['id', 'staffKind']).execute()
   t.is(new Set(rounds.map(({staffKind}) => staffKind)).size, 2)

@@ -1,11 +1,11 @@
 import test from 'ava'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {submitWithReason} from '../../support/retype.ts'
 
 test('changes to a unit can be redated or withdrawn, the latest first', async (t) => {
-  const {hr, as, treasury, page} = await hrDesk(t)
+  const {hr, as, treasury, page} = await setUpPersonnelOrderOffice(t)
   const open = async (name: string) =>
     (
       await hr.post('/personnel/units', {
@@ -35,7 +35,7 @@ test('changes to a unit can be redated or withdrawn, the latest first', async (t
 })
 
 test('the abolition of a position can be redated or withdrawn, and an earlier hiring freeze on it can be withdrawn only afterwards', async (t) => {
-  const {deps, hr, treasury} = await hrDesk(t)
+  const {deps, hr, treasury} = await setUpPersonnelOrderOffice(t)
   await hr.postJson(
     '/personnel/positions',
     Object.fromEntries(Object.entries(positionInput(treasury, {number: '77'})).filter(([, value]) => value)),
@@ -54,7 +54,7 @@ test('the abolition of a position can be redated or withdrawn, and an earlier hi
 })
 
 test('withdrawing an answered OCSC letter first removes its answer, and a second withdrawal removes the letter', async (t) => {
-  const {deps, hr} = await hrDesk(t)
+  const {deps, hr} = await setUpPersonnelOrderOffice(t)
   const at = (await hr.post('/personnel/liaison/letters/new', {number: 'นร 1', title: 'สำรวจ', datedOn: '5/1/2570'}))
     .location
   t.is(await submitWithReason(hr, `${at}/answer`, {answer: 'ตอบแล้ว'}), 303)
@@ -65,7 +65,7 @@ test('withdrawing an answered OCSC letter first removes its answer, and a second
 })
 
 test('HR can reopen a correction request that was rejected by mistake', async (t) => {
-  const {deps, hr, as, official} = await hrDesk(t)
+  const {deps, hr, as, official} = await setUpPersonnelOrderOffice(t)
   const owner = await as({officialId: official.id})
   t.is(
     await submitWithReason(owner, `/personnel/officials/${official.id}/correction-requests/file`, {request: 'ชื่อผิด'}),
@@ -89,7 +89,7 @@ test('HR can reopen a correction request that was rejected by mistake', async (t
 })
 
 test('a manual salary change can be withdrawn even after a later change, but the initial salary and an order’s change cannot', async (t) => {
-  const {deps, hr, as, official, inForce, file} = await hrDesk(t)
+  const {deps, hr, as, official, inForce, file} = await setUpPersonnelOrderOffice(t)
   const change = (salary: string, salarySince: string) =>
     postOfficialCorrection(hr, official.id, {salary, salarySince, salaryManner: 'change'})
   await change('26,000', '1/1/2570')
@@ -104,7 +104,7 @@ test('a manual salary change can be withdrawn even after a later change, but the
   t.like(await file(), {salary: 2_700_000})
 })
 
-type Desk = Awaited<ReturnType<typeof hrDesk>>
+type Desk = Awaited<ReturnType<typeof setUpPersonnelOrderOffice>>
 
 async function withdrawLatest({deps, hr, official}: Desk, table: 'officialPosting' | 'officialStatus') {
   const {id} = await deps.db
@@ -121,7 +121,7 @@ const posted = {postingManner: 'change', postingSince: '5/1/2570', positionSince
 const withStatus = (status: string, statusSince = '5/1/2570') => ({status, statusSince, statusManner: 'change'})
 
 test('withdrawing a posting restores the official’s former unit, its access rights and the search results', async (t) => {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {hr, as, official, named, treasury, file} = desk
   const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
   const readers = [await as({roles: ['hr-officer'], unitId: treasury}), await as({roles: ['hr-officer'], unitId})]
@@ -138,7 +138,7 @@ test('withdrawing a posting restores the official’s former unit, its access ri
 })
 
 test('withdrawing the record that a suspended official returned to work restores the suspension and ends their roles and sessions', async (t) => {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, hr, as, official, file} = desk
   await postOfficialCorrection(hr, official.id, withStatus('พักราชการ'))
   await postOfficialCorrection(hr, official.id, withStatus('ปฏิบัติราชการ', '8/1/2570'))
@@ -158,7 +158,7 @@ for (const [table, leaving] of [
   ['officialStatus', withStatus('พ้นจากราชการ')],
 ] as const)
   test(`an ${table} row cannot be withdrawn if that would return the official to a position that someone else now holds`, async (t) => {
-    const desk = await hrDesk(t)
+    const desk = await setUpPersonnelOrderOffice(t)
     const {deps, hr, official, treasury} = desk
     const positionNumber = official.positionNumber ?? ''
     const post = Object.entries(positionInput(treasury, {number: positionNumber})).filter(([, value]) => value)
@@ -172,7 +172,7 @@ for (const [table, leaving] of [
   })
 
 test('a unit merger can be withdrawn, and then so can the moves of its positions and staff', async (t) => {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, hr, official, named, treasury, page, file} = desk
   const at = `/personnel/units/${treasury}`
   const post = Object.entries(positionInput(treasury, {number: official.positionNumber ?? ''})).filter(
@@ -192,7 +192,7 @@ test('a unit merger can be withdrawn, and then so can the moves of its positions
 })
 
 test('only the owner of a personnel file can withdraw its certification, and the previous certification remains', async (t) => {
-  const {hr, as, official} = await hrDesk(t)
+  const {hr, as, official} = await setUpPersonnelOrderOffice(t)
   const owner = await as({officialId: official.id})
   const base = `/personnel/officials/${official.id}`
   const link = async () => (await owner.getJson(`${base}/owner`)).json().uncertify
@@ -211,7 +211,7 @@ const lostRoles = /สิ้นสุดลงตามรายการซึ�
 
 for (const table of ['officialStatus', 'officialPosting'] as const)
   test(`if withdrawing an ${table} row cannot restore an official’s roles because their password was reset, HR and the administrator are notified`, async (t) => {
-    const desk = await hrDesk(t)
+    const desk = await setUpPersonnelOrderOffice(t)
     const {deps, hr, as, official, named} = desk
     const administrator = await as({roles: ['administrator']})
     const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
@@ -249,7 +249,7 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
   })
 
 test('roles ended by a valid suspension are not reported as lost when an unrelated entry is withdrawn', async (t) => {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, as, official} = desk
   let instant = Date.parse('2027-01-15T03:00:00Z')
   deps.clock.now = () => new Date(instant++).toISOString()

@@ -5,14 +5,14 @@ import {testDay} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {quick} from '../../support/marks.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {correctionForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 
 const master = {educationLevel: 'master', degree: 'รป.ม.', institution: 'มหาวิทยาลัยขอนแก่น', validFrom: '1/6/2569'}
 
 async function graduate(t: ExecutionContext) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const path = `/personnel/officials/${desk.official.id}`
   t.is((await desk.hr.post(`${path}/entries/education`, master)).status, 303)
   const {entryId} = await desk.deps.db.selectFrom('officialEntry').select('entryId').executeTakeFirstOrThrow()
@@ -65,7 +65,7 @@ test('a comparison with the national personnel system (DPIS) checks its educatio
 })
 
 test('the printed record falls back to the education field when the file has no degree entries', async (t) => {
-  const {official, page} = await hrDesk(t)
+  const {official, page} = await setUpPersonnelOrderOffice(t)
   t.like((await page(`/personnel/officials/${official.id}/record`)).education, [{what: 'ปริญญาตรี'}])
 })
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 
 test('a new installation lists each remaining setup step for the administrator until the step is done', async (t) => {
   const deps = await testDeps(t)
@@ -15,7 +15,7 @@ test('a new installation lists each remaining setup step for the administrator u
     'ตั้งค่าการสำรองข้อมูล',
     'สร้างหน่วยงานของจังหวัด',
   ])
-  const {units} = await seededUnits(deps)
+  const {units} = await seedTestUnits(deps)
   t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล', 'สร้างบัญชีผู้ดูแลระบบคนที่สอง'])
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
   await person(deps, {roles: ['administrator']})

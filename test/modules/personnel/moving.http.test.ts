@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {readOfficialStatus} from '#modules/personnel/official/official-status.ts'
 import {runJobs} from '#services/jobs'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
@@ -16,7 +16,7 @@ const out = {kind: 'move-out', subject: 'ย้ายข้าราชการ
 const back = {...out, kind: 'move-in', number: '78', effectiveOn: '4/1/2570'}
 
 async function desk(t: ExecutionContext) {
-  const office = await hrDesk(t)
+  const office = await setUpPersonnelOrderOffice(t)
   const {hr, page, official, treasury, record, enforce} = office
   const path = `/personnel/officials/${official.id}`
   return {

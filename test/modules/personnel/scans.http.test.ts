@@ -6,7 +6,7 @@ import {person} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
-import {isStoredPlain, pdfNamed} from '../../support/services/stored-files.ts'
+import {buildNamedPdfUpload, isStoredPlain} from '../../support/services/stored-files.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -22,11 +22,11 @@ const draft = {kind: 'salary', subject: 'เลื่อนเงินเดื
 test('the scans of a secret order are encrypted, also those attached before it became secret', async (t) => {
   const {deps, hr} = await register(t)
   const order = await postAcceptedForm(t, hr, '/personnel/orders', draft)
-  await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา ก่อน.pdf', 'file'))
+  await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('สำเนา ก่อน.pdf', 'file'))
   t.true(await isStoredPlain(deps, 'สำเนา'))
   await postAcceptedForm(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: '1'})
   t.false(await isStoredPlain(deps, 'สำเนา'))
-  await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา หลัง.pdf', 'file'))
+  await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('สำเนา หลัง.pdf', 'file'))
   t.false(await isStoredPlain(deps, 'สำเนา'))
   const {files, history} = (await hr.getJson(order)).json()
   t.like(files, [{name: 'สำเนา ก่อน.pdf'}, {name: 'สำเนา หลัง.pdf'}])
@@ -39,7 +39,7 @@ test('correcting an existing order to mark it as secret encrypts its scans', asy
   const heading = {...draft, ...paper, signedByPost: 'ปลัดกระทรวงมหาดไทย'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders/recorded', heading)
   await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
-  await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา.pdf', 'file'))
+  await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('สำเนา.pdf', 'file'))
   const seen = async () => {
     const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
     return {version: String(version)}
@@ -62,7 +62,7 @@ test('the scan of a secret order’s approval request that was signed on paper i
   await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
   const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '15/1/2570', version: '1'}
-  t.is((await front.upload(`${paper}/paper`, signed, pdfNamed('ใบสั่งการ.pdf', 'scan'))).status, 303)
+  t.is((await front.upload(`${paper}/paper`, signed, buildNamedPdfUpload('ใบสั่งการ.pdf', 'scan'))).status, 303)
   t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
 })
 
@@ -75,7 +75,7 @@ test('evidence sent with a correction request is attached to the resulting perso
     const sent = await owner.upload(
       `${file}/correction-requests/${about}`,
       {...fields, request: 'ขอเพิ่ม'},
-      pdfNamed(name, 'document'),
+      buildNamedPdfUpload(name, 'document'),
     )
     t.is(sent.status, 303)
     const {id} = await deps.db
@@ -106,7 +106,7 @@ test('the scan of an approval request that was returned on paper is encrypted wh
     signedOn: '15/1/2570',
     version: '1',
   }
-  t.is((await front.upload(`${paper}/paper`, returned, pdfNamed('ใบสั่งการ.pdf', 'scan'))).status, 303)
+  t.is((await front.upload(`${paper}/paper`, returned, buildNamedPdfUpload('ใบสั่งการ.pdf', 'scan'))).status, 303)
   t.true(await isStoredPlain(deps, 'ใบสั่งการ'))
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   await postAcceptedForm(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: String(version)})

@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import {personnel} from '#modules/personnel'
 import {testDeps} from '../../support/app.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 
 const provincialOffice = 'สำนักงานจังหวัดมุกดาหาร'
 const auditUnit = 'หน่วยงานตรวจสอบภายใน'
@@ -23,7 +23,7 @@ async function reach(deps: Deps, unitId: string): Promise<Set<string>> {
 
 test('a role scoped to the Provincial Office does not cover the internal audit unit that belongs to it', async (t) => {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const reached = await reach(deps, named(provincialOffice).id)
   t.true(reached.has(named('กลุ่มงานอำนวยการ').id))
   t.is(named(auditUnit).parentId, named(provincialOffice).id)
@@ -32,20 +32,20 @@ test('a role scoped to the Provincial Office does not cover the internal audit u
 
 test('a role scoped to the province covers every unit that reports to it', async (t) => {
   const deps = await testDeps(t)
-  const {named, units} = await seededUnits(deps)
+  const {named, units} = await seedTestUnits(deps)
   const reached = await reach(deps, named('จังหวัดมุกดาหาร').id)
   t.is(reached.size, units.length)
 })
 
 test('a role scoped to a unit without subunits covers only that unit', async (t) => {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   t.deepEqual([...(await reach(deps, named(auditUnit).id))], [named(auditUnit).id])
 })
 
 test('a role scoped to a unit covers the units merged into it, directly or indirectly', async (t) => {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const [first, second, third] = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานพาณิชย์จังหวัดมุกดาหาร', 'สำนักงานเกษตรจังหวัดมุกดาหาร'].map(
     (name) => named(name),
   )
@@ -86,8 +86,8 @@ const other = `name,abbreviation,parent,reports_to,ministry,kind
 
 test('a role scoped to one province covers no unit of another province in the same database', async (t) => {
   const deps = await testDeps(t)
-  const mukdahan = await seededUnits(deps)
-  const both = await seededUnits(deps, other)
+  const mukdahan = await seedTestUnits(deps)
+  const both = await seedTestUnits(deps, other)
   const reached = await reach(deps, both.named('จังหวัดนครพนม').id)
   t.is(reached.size, 3)
   t.true(mukdahan.units.every(({id}) => !reached.has(id)))
@@ -96,7 +96,7 @@ test('a role scoped to one province covers no unit of another province in the sa
 
 test('the scopes of several role assignments are resolved in one call, and an empty list gives an empty result', async (t) => {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const grants = [named(provincialOffice), named(auditUnit)].map(({id}) => ({
     id: newId(),
     role: 'hr-officer' as const,

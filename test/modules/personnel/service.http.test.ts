@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {
   checkMedalEligibility,
-  checkOrderEligibility,
+  checkRoyalOrderEligibility,
   type DecorationCriteria,
   findDecorationCriteria,
 } from '#modules/development/decoration/eligibility.ts'
@@ -10,14 +10,14 @@ import {adjustStartForServiceBreaks, type Career, streamCareers} from '#modules/
 import {listServiceBreaks} from '#modules/personnel/official/tenure/index.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {quick} from '../../support/marks.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {type Fields, insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 
 const left = 'พ้นจากราชการ'
 const atWork = 'ปฏิบัติราชการ'
 
 async function veteran(t: ExecutionContext, more: Fields = {}) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const since = {birthDate: '5/3/2520', enteredOn: '1/1/2550', positionSince: '1/1/2560', ...more}
   const {id} = await insertOfficialFromForm(desk.deps, 2, desk.treasury, since)
   const path = `/personnel/officials/${id}`
@@ -86,18 +86,18 @@ test('the long-service medal requires 25 years of actual service, not 25 years s
 test('eligibility for a decoration excludes a break from years of service and years at a level, and the reasons mention the break', async (t) => {
   const skilled = {enteredOn: '1/1/2562', positionSince: '1/1/2562', positionType: 'ทั่วไป', positionLevel: 'ชำนาญงาน'}
   const {becomes, career} = await veteran(t, skilled)
-  t.regex(checkOrderEligibility(await career(), terms).decoration ?? '', /ต\.ช\./)
+  t.regex(checkRoyalOrderEligibility(await career(), terms).decoration ?? '', /ต\.ช\./)
   await becomes(left, '1/1/2565')
   await becomes(atWork, '1/1/2570')
   const returned = await career()
-  t.deepEqual(checkOrderEligibility(returned, terms), {
+  t.deepEqual(checkRoyalOrderEligibility(returned, terms), {
     decoration: null,
     why: [
       {key: 'decoration.why.service', values: {years: 5, day: '2028-12-31'}},
       {key: 'decoration.why.break', values: {from: '2022-01-01', backOn: '2027-01-01'}},
     ],
   })
-  t.regex(checkOrderEligibility({...returned, enteredOn: '2010-01-01'}, terms).decoration ?? '', /ต\.ม\./)
+  t.regex(checkRoyalOrderEligibility({...returned, enteredOn: '2010-01-01'}, terms).decoration ?? '', /ต\.ม\./)
 })
 
 quick(test)(

@@ -3,14 +3,14 @@ import {findOfficialsByName} from '#modules/personnel'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {wholeNumber} from '#web/fields'
 import {onBoth} from '../../support/database.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 
 const ee = '\u0e40\u0e40'
 const sought = (list: string, q: string) => `/personnel/${list}?${new URLSearchParams({q})}`
 
 test('the form normalises invisible characters, Thai digits and mistyped vowels, and search accepts the surname first', async (t) => {
-  const {hr, official, file, page} = await hrDesk(t)
+  const {hr, official, file, page} = await setUpPersonnelOrderOffice(t)
   const typed = {
     surname: `\u202a${ee}ก้วดี\u202c`,
     phone: '๘๑๒๓๔๕๖๗๘',
@@ -28,7 +28,7 @@ test('the form normalises invisible characters, Thai digits and mistyped vowels,
 onBoth(test)(
   'names that an older release stored with mistyped vowels are found and sorted once search keys are rebuilt',
   async (t) => {
-    const {deps, hr, official, province, treasury, page, file} = await hrDesk(t)
+    const {deps, hr, official, province, treasury, page, file} = await setUpPersonnelOrderOffice(t)
     const other = await insertOfficialFromForm(deps, 2, treasury, {firstName: 'ขวัญ'})
     const old = {
       firstName: `${ee}ก้ว`,
@@ -53,7 +53,7 @@ onBoth(test)(
 )
 
 test('searching a column without a normalised search key matches Thai or Arabic digits and tolerates mistyped Thai vowels', async (t) => {
-  const {deps, record, page} = await hrDesk(t)
+  const {deps, record, page} = await setUpPersonnelOrderOffice(t)
   await record()
   await deps.db
     .updateTable('personnelOrder')

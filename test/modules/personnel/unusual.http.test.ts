@@ -7,7 +7,7 @@ import type {Client, TestResponse} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
@@ -49,7 +49,7 @@ quick(test)(
 )
 
 test('raising a salary from 21,180 to 218,100 by order needs confirmation, and the governor sees both amounts with the warning', async (t) => {
-  const {deps, hr, as, treasury, page} = await hrDesk(t)
+  const {deps, hr, as, treasury, page} = await setUpPersonnelOrderOffice(t)
   const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, {salary: '21,180'})
   const governor = await as({roles: ['governor']})
   const order = (await hr.post('/personnel/orders', raise)).location ?? ''
@@ -74,7 +74,7 @@ test('raising a salary from 21,180 to 218,100 by order needs confirmation, and t
 })
 
 test('the correction form cannot overwrite a value set by an order, but can record a later change', async (t) => {
-  const {hr, official, inForce, file} = await hrDesk(t)
+  const {hr, official, inForce, file} = await setUpPersonnelOrderOffice(t)
   await inForce(raise, {toSalary: '30,000', ...confirmed})
   const refused = async (typed: Record<string, string>) => {
     const {status, text} = await postOfficialCorrection(hr, official.id, typed)
@@ -98,7 +98,7 @@ test('the correction form cannot overwrite a value set by an order, but can reco
 })
 
 test('a request with an unusual salary that was submitted before warnings existed is flagged and must be resubmitted', async (t) => {
-  const {deps, hr, as, official} = await hrDesk(t)
+  const {deps, hr, as, official} = await setUpPersonnelOrderOffice(t)
   const governor = await as({roles: ['governor']})
   const order = (await hr.post('/personnel/orders', raise)).location
   await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '218,100', ...confirmed})
@@ -117,7 +117,7 @@ test('a request with an unusual salary that was submitted before warnings existe
 })
 
 test('if a position has no salary ceiling, an implausible salary is detected by comparison with the previous salary', async (t) => {
-  const {deps, hr, treasury} = await hrDesk(t)
+  const {deps, hr, treasury} = await setUpPersonnelOrderOffice(t)
   const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', raise)).location
   for (const toSalary of ['218,100', '2,181']) {
@@ -128,7 +128,7 @@ test('if a position has no salary ceiling, an implausible salary is detected by 
 })
 
 test('correcting an order’s salary needs confirmation if the new amount is far from the official’s salary before that order', async (t) => {
-  const {inForce, send, page, file} = await hrDesk(t)
+  const {inForce, send, page, file} = await setUpPersonnelOrderOffice(t)
   const order = await inForce({}, {toSalary: '26,000'})
   const {change} = (await page(order)).lines[0].correction
   t.true(asksBack(await send(change, {toSalary: '218,100', reason: 'พิมพ์ผิด'})))
@@ -138,7 +138,7 @@ test('correcting an order’s salary needs confirmation if the new amount is far
 })
 
 test('importing an order’s list of officials warns of implausible values, both in the preview rows and beside the apply button', async (t) => {
-  const {deps, hr, record, treasury, page} = await hrDesk(t)
+  const {deps, hr, record, treasury, page} = await setUpPersonnelOrderOffice(t)
   await insertOfficialFromForm(deps, 2, treasury)
   const order = (await record()).location?.split('?')[0]
   const file = csv(
@@ -158,7 +158,7 @@ test('importing an order’s list of officials warns of implausible values, both
 })
 
 test('an order cannot assign a level from another position type, or any level to a government employee', async (t) => {
-  const {deps, hr, official, treasury, page} = await hrDesk(t)
+  const {deps, hr, official, treasury, page} = await setUpPersonnelOrderOffice(t)
   const {id: employeeId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'promote'})).location
   const add = (officialId: string, more = {}) =>
@@ -172,7 +172,7 @@ test('an order cannot assign a level from another position type, or any level to
 })
 
 test('an order warns of a title that names a different level, and of a position number that someone else holds', async (t) => {
-  const {deps, hr, official, treasury, page} = await hrDesk(t)
+  const {deps, hr, official, treasury, page} = await setUpPersonnelOrderOffice(t)
   const other = await insertOfficialFromForm(deps, 2, treasury)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'relocate'})).location ?? ''
   const line = {officialId: official.id, toUnitId: treasury, toPositionNumber: '1002'}
@@ -184,7 +184,7 @@ test('an order warns of a title that names a different level, and of a position 
 })
 
 test('a contract renewal order is subject to the same latest end date as a contract that is entered by hand', async (t) => {
-  const {deps, hr, treasury, page} = await hrDesk(t)
+  const {deps, hr, treasury, page} = await setUpPersonnelOrderOffice(t)
   const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
   await hr.post(`${order}/lines`, {officialId, untilOn: '30/9/2583'})
@@ -193,7 +193,7 @@ test('a contract renewal order is subject to the same latest end date as a contr
 })
 
 test('the forms of an official ask once to confirm an unusual salary, together with any other errors', async (t) => {
-  const {hr, official, treasury, file} = await hrDesk(t)
+  const {hr, official, treasury, file} = await setUpPersonnelOrderOffice(t)
   const added = newOfficialInput(2, treasury, {salary: '218,100'})
   const answer = await hr.post('/personnel/officials', {...added, birthDate: ''})
   t.true(asksBack(answer))
@@ -208,7 +208,7 @@ test('the forms of an official ask once to confirm an unusual salary, together w
 })
 
 test('accepting an implausible salary from the national personnel system (DPIS) needs confirmation', async (t) => {
-  const {hr, page, file} = await hrDesk(t)
+  const {hr, page, file} = await setUpPersonnelOrderOffice(t)
   const dpis = csv('per_cardno,per_name,per_surname,per_salary', `${fakeNationalId(1)},สมชาย,ใจดี,218100`)
   const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, dpis)
   const at = sent.location ?? ''
@@ -219,7 +219,7 @@ test('accepting an implausible salary from the national personnel system (DPIS) 
 })
 
 test('an import warns of a salary far from the stored salary, and of a reversion to a former name', async (t) => {
-  const {deps, hr, official, treasury} = await hrDesk(t)
+  const {deps, hr, official, treasury} = await setUpPersonnelOrderOffice(t)
   await insertOfficialFromForm(deps, 2, treasury, employee)
   const name = {formerTitle: 'นาย', formerFirstName: 'สมชาย', formerSurname: 'ใจดี', nameCause: 'choice'}
   const renamed = {...name, newTitle: 'นาย', newFirstName: 'สมชาย', newSurname: 'รักไทย', validFrom: '1/2/2566'}
@@ -236,7 +236,7 @@ test('an import warns of a salary far from the stored salary, and of a reversion
 })
 
 test('a personnel file warns when the latest wage step differs from the recorded salary', async (t) => {
-  const {deps, hr, treasury, page} = await hrDesk(t)
+  const {deps, hr, treasury, page} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, {personnelType: 'ลูกจ้างประจำ', salary: '21,180'})
   const file = `/personnel/officials/${id}`
   const step = {wageGroup: 'basic', wageStep: '12'}
@@ -247,7 +247,7 @@ test('a personnel file warns when the latest wage step differs from the recorded
 })
 
 test('a salary jump from 21,880 to 26,000 needs confirmation in an order, in its annex and in the personnel file', async (t) => {
-  const {deps, hr, treasury, page} = await hrDesk(t)
+  const {deps, hr, treasury, page} = await setUpPersonnelOrderOffice(t)
   const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, {salary: '21,880'})
   const step = /26,000 บาท ต่างจากอัตราเดิม \(21,880 บาท\) ร้อยละ 19/
   const order = (await hr.post('/personnel/orders', raise)).location

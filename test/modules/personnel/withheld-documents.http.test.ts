@@ -1,9 +1,9 @@
 import test from 'ava'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 test('a superior can read an education entry, but only readers of the whole file can open its diploma', async (t) => {
-  const {hr, as, official, page} = await hrDesk(t)
+  const {hr, as, official, page} = await setUpPersonnelOrderOffice(t)
   const path = `/personnel/officials/${official.id}/entries/education`
   const degree = {educationLevel: 'bachelor', degree: 'บัญชีบัณฑิต', institution: 'มหาวิทยาลัยขอนแก่น'}
   const diploma = {field: 'document', name: 'ปริญญาบัตร.pdf', bytes: sampleFileBytes.pdf}

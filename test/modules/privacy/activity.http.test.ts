@@ -2,10 +2,10 @@ import test from 'ava'
 import {translator} from '#core'
 import {readText} from '#lib'
 import {findTableActivity, hasPersonIdColumn} from '#modules/privacy/activity/activity.tables.ts'
-import {processingRecord} from '#modules/privacy/live.store.ts'
+import {processingActivitiesLivePage} from '#modules/privacy/live.store.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {extractMainHtml, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
+import {extractMainHtml, locationHeader, setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
 
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
@@ -25,14 +25,21 @@ quick(test)('every table that references an official or an account belongs to a 
 })
 
 test('the data protection officer completes built-in processing activities and adds external ones, and all staff can read them', async (t) => {
-  const {guardian, accused, deps} = await privacyOffice(t)
+  const {guardian, accused, deps} = await setUpDataProtectionOffice(t)
   const {id: provinceId} = await deps.db
     .selectFrom('unit')
     .select('id')
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
   const live = () =>
-    processingRecord({deps, db: deps.db, provinceId, fiscalYear: 2570, on: '2027-01-15', t: translator('th')})
+    processingActivitiesLivePage({
+      deps,
+      db: deps.db,
+      provinceId,
+      fiscalYear: 2570,
+      on: '2027-01-15',
+      t: translator('th'),
+    })
   t.is(await live(), null)
   t.regex((await accused.get(`${at}/personnel`)).text, /ประวัติเงินเดือน.*เงินเดือน/s)
   t.is((await accused.postJson(`${at}/personnel/edit`, completed)).status, 403)
@@ -57,7 +64,7 @@ test('the data protection officer completes built-in processing activities and a
 })
 
 test('a read-only user cannot open the edit form of a processing activity', async (t) => {
-  const {guardian, accused} = await privacyOffice(t)
+  const {guardian, accused} = await setUpDataProtectionOffice(t)
   const form = `${at}/personnel/edit`
   t.deepEqual([(await guardian.get(form)).status, (await accused.get(form)).status], [200, 403])
 })

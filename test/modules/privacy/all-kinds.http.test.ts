@@ -7,7 +7,7 @@ import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
-import {disposalListActions} from '../../support/privacy/disposals.ts'
+import {createRecordDisposalActions} from '../../support/privacy/disposals.ts'
 
 onceOf(test)(
   'records of every type can be destroyed one type after another, and affected statistics warn that destroyed records are missing',
@@ -19,7 +19,7 @@ onceOf(test)(
     const as = (account = '') => signedInClient(deps, nobody, account)
     const chief = await as('head-of-office')
     const governor = await as('governor')
-    const {listed} = disposalListActions(t, deps, {chief, governor})
+    const {listed} = createRecordDisposalActions(t, deps, {chief, governor})
     const outcomes = async () =>
       (await db.selectFrom('ruleResult').select(['ruleId', 'subjectId', 'outcome']).execute()).map((row) =>
         Object.values(row).join(' '),

@@ -8,8 +8,8 @@ import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {appraisalOffice, provinceName, runJobsOrFail} from '../../support/performance/appraisals.ts'
-import {disposalListActions, privacyRootPath} from '../../support/privacy/disposals.ts'
+import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
 import {dataBreachesUrl} from '../../support/privacy/privacy.ts'
 import {findColumnsMatching, findRowsContaining, tablesOfMatchingRows} from '../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -25,13 +25,13 @@ const factsWith = (word: string, risk = 'high') => ({
 })
 
 async function office(t: ExecutionContext) {
-  const made = await appraisalOffice(t, {today: '2027-01-15'})
+  const made = await setUpAppraisalOffice(t, {today: '2027-01-15'})
   const {deps, nobody, id, governor} = made
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
     nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
   const dpo = await as('privacy-officer')
   const chief = await as('head-of-office')
-  const steps = disposalListActions(t, deps, {chief, governor})
+  const steps = createRecordDisposalActions(t, deps, {chief, governor})
   // Sets the date of trail timestamps, so that they do not depend on the real date.
   const writtenOn = (day: string) => Object.assign(deps.clock, {inTrail: () => `${day}T03:00:00.000Z`})
   return {

@@ -1,16 +1,21 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {hoursLater} from '#modules/privacy/breach/breach.ts'
+import {addHoursToInstant} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
 import {addDays, bangkokDateTime, bangkokDay, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {readWordPart} from '../../support/formats/word.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {dataBreachesUrl, extractMainHtml, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
+import {
+  dataBreachesUrl,
+  extractMainHtml,
+  locationHeader,
+  setUpDataProtectionOffice,
+} from '../../support/privacy/privacy.ts'
 import {submitWithReason} from '../../support/retype.ts'
-import {attachment, fileIds} from '../../support/services/attachments.ts'
-import {rowOpening} from '../../support/tasks.ts'
+import {attachment, listStoredFileIds} from '../../support/services/attachments.ts'
+import {findTodayTaskLinkingTo} from '../../support/tasks.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
 const whole = {
@@ -25,13 +30,13 @@ const whole = {
 quick(test)('the 72-hour deadline for reporting a data breach ends three days later at the same Bangkok time', (t) => {
   const holds = fc.property(fc.integer({min: 0, max: 1_000_000}), (minutes) => {
     const at = new Date(Date.UTC(2027, 0, 1, 0, minutes)).toISOString()
-    t.is(bangkokDateTime(hoursLater(at, 72)), addDays(bangkokDay(at), 3) + bangkokDateTime(at).slice(10))
+    t.is(bangkokDateTime(addHoursToInstant(at, 72)), addDays(bangkokDay(at), 3) + bangkokDateTime(at).slice(10))
   })
   fc.assert(holds, {seed: 72, numRuns: 50})
 })
 
 test('a breach is reported in time with the known facts, then supplemented, and the data subjects are notified', async (t) => {
-  const {guardian, head, officer, deps} = await privacyOffice(t)
+  const {guardian, head, officer, deps} = await setUpDataProtectionOffice(t)
   const wrong = {...known, knownOn: '16/1/2570', knownTime: 'บ่าย', kinds: [], risk: 'none'}
   t.deepEqual(listInvalidFields(await guardian.postJson(`${dataBreachesUrl}/new`, wrong)).sort(), [
     'kinds',
@@ -46,7 +51,7 @@ test('a breach is reported in time with the known facts, then supplemented, and 
     return (await results.executeTakeFirstOrThrow()).outcome
   }
   t.regex((await guardian.get('/')).text, /ภายใน 7 ม\.ค\. 2570 14:30/)
-  t.truthy(await rowOpening(guardian, `${path}/notice`))
+  t.truthy(await findTodayTaskLinkingTo(guardian, `${path}/notice`))
   t.is((await officer.get(path)).status, 404)
   t.is((await head.postJson(`${path}/facts`, whole)).status, 403)
 
@@ -78,13 +83,13 @@ test('a breach is reported in time with the known facts, then supplemented, and 
 })
 
 test('when only the number of data subjects is missing, the breach page asks for just that number', async (t) => {
-  const {guardian} = await privacyOffice(t)
+  const {guardian} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...whole, persons: ''}))
   t.regex((await guardian.get(path)).text, /หนังสือแจ้งเหตุยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
 test('a breach notice that is one minute late requires a reason, which is printed in the notice', async (t) => {
-  const {guardian} = await privacyOffice(t)
+  const {guardian} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
   t.regex((await guardian.get(path)).text, /ต้องไม่เกินวันที่ 19 ม\.ค\. 2570/)
   await guardian.postJson(`${path}/facts`, {...whole, lateReason: 'รอผลตรวจ'})
@@ -100,7 +105,7 @@ test('a breach notice that is one minute late requires a reason, which is printe
 })
 
 test('an audit trail extract for a data breach contains only events that its creator may read, and no disciplinary cases or personnel file contents', async (t) => {
-  const {guardian, head, officer, accused, docket, deps} = await privacyOffice(t)
+  const {guardian, head, officer, accused, docket, deps} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, known))
   const day = (days: number) => formatDay(addDays(bangkokDay(deps.clock.now()), days), 'th', 'numeric')
   const period = {from: day(-1), to: day(0)}
@@ -121,7 +126,7 @@ test('an audit trail extract for a data breach contains only events that its cre
 })
 
 test('a withdrawn breach notice can be recorded again as a first notice, and the notification of data subjects remains', async (t) => {
-  const {guardian, head, deps} = await privacyOffice(t)
+  const {guardian, head, deps} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
   t.is(await submitWithReason(guardian, `${path}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '10.00'}), 303)
   t.is(await submitWithReason(guardian, `${path}/mistake`, {sending: 'telling'}), 422)
@@ -139,18 +144,18 @@ test('a withdrawn breach notice can be recorded again as a first notice, and the
 })
 
 test('evidence attached to a data breach by mistake can be removed with a reason', async (t) => {
-  const {guardian, deps} = await privacyOffice(t)
+  const {guardian, deps} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
   await guardian.upload(`${path}/attach`, {}, [attachment])
-  const [wrongScans = ''] = await fileIds(deps)
+  const [wrongScans = ''] = await listStoredFileIds(deps)
   t.regex((await guardian.get(`${path}/facts`)).text, /wrong\.png/)
   t.is(await submitWithReason(guardian, `${path}/facts`, {...known, wrongScans, reason: ''}), 422)
   t.is(await submitWithReason(guardian, `${path}/facts`, {...known, wrongScans}), 303)
-  t.deepEqual(await fileIds(deps), [])
+  t.deepEqual(await listStoredFileIds(deps), [])
 })
 
 test('every supplementary data breach notice cites the number and date of the first notice', async (t) => {
-  const {guardian} = await privacyOffice(t)
+  const {guardian} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...known, risk: 'high'}))
   const printed = async (query = '') => extractMainHtml(await guardian.get(`${path}/papers/notice${query}`))
   await guardian.postJson(`${path}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '9.00', letter: 'มห 0017.5/21'})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {anyTable, translator} from '#core'
+import {asUntypedDatabase, translator} from '#core'
 import {newId} from '#lib'
 import {dataCopyExclusionReasons} from '#modules/privacy/activity/activity.tables.ts'
 import {listCopiedTables} from '#modules/privacy/copy/copy.store.ts'
@@ -32,7 +32,7 @@ test('personal data copies of the example’s officials use Thai labels, and omi
     .execute()
   const ids = new Set<string>()
   for (const {table} of (await listCopiedTables(db)).filter(({columns}) => columns.includes('officialId'))) {
-    const some = anyTable(db)
+    const some = asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .select('officialId')
       .distinct()

@@ -1,11 +1,11 @@
 import test from 'ava'
-import {dataRequestsUrl, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
+import {dataRequestsUrl, locationHeader, setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
 import {submitWithReason} from '../../support/retype.ts'
-import {attachment, fileIds} from '../../support/services/attachments.ts'
+import {attachment, listStoredFileIds} from '../../support/services/attachments.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 test('a written data request can have its receipt date corrected, then its answer withdrawn, and then be withdrawn itself', async (t) => {
-  const {guardian, deps} = await privacyOffice(t)
+  const {guardian, deps} = await setUpDataProtectionOffice(t)
   const letter = {
     kind: 'see',
     from: 'public',
@@ -16,9 +16,9 @@ test('a written data request can have its receipt date corrected, then its answe
     receivedOn: '5/1/2569',
   }
   const path = (await guardian.upload(`${dataRequestsUrl}/new`, letter, [attachment])).location ?? ''
-  const [wrongScans = 'none'] = await fileIds(deps)
+  const [wrongScans = 'none'] = await listStoredFileIds(deps)
   t.is(await submitWithReason(guardian, `${path}/receipt`, {wrongScans, receivedOn: '4/1/2570'}), 303)
-  t.deepEqual(await fileIds(deps), [])
+  t.deepEqual(await listStoredFileIds(deps), [])
   t.is(
     await submitWithReason(guardian, `${path}/answer`, {state: 'granted', answer: 'ให้แล้ว', answeredOn: '8/1/2570'}),
     303,
@@ -38,7 +38,7 @@ test('a written data request can have its receipt date corrected, then its answe
 })
 
 test('withdrawing the approval of a personal data request blocks access to the data copy, and only the applicant can withdraw a request that they submitted', async (t) => {
-  const {guardian, officer, grant} = await privacyOffice(t)
+  const {guardian, officer, grant} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await officer.postJson(`${dataRequestsUrl}/own`))
   await grant(path)
   t.is(await submitWithReason(officer, `${path}/withdrawal`), 403)
@@ -49,14 +49,14 @@ test('withdrawing the approval of a personal data request blocks access to the d
 })
 
 test('a file wrongly attached to the answer to a data request can be removed when the answer is withdrawn, but not by the applicant', async (t) => {
-  const {guardian, officer, deps} = await privacyOffice(t)
+  const {guardian, officer, deps} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await officer.postJson(`${dataRequestsUrl}/own`))
   await guardian.upload(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'}, [
     attachment,
     {...attachment, name: 'right.pdf', bytes: sampleFileBytes.pdf},
   ])
-  const [wrong = '', right = ''] = await fileIds(deps)
+  const [wrong = '', right = ''] = await listStoredFileIds(deps)
   t.is(await submitWithReason(guardian, `${path}/withdrawal`, {wrongScans: wrong}), 303)
   t.is(await submitWithReason(officer, `${path}/withdrawal`, {wrongScans: right}), 403)
-  t.deepEqual(await fileIds(deps), [right])
+  t.deepEqual(await listStoredFileIds(deps), [right])
 })

@@ -17,7 +17,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
 import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
-import {hrDisposalActions} from '../../support/privacy/destroying.ts'
+import {createHrRecordDisposalActions} from '../../support/privacy/destroying.ts'
 import {privacyRootPath} from '../../support/privacy/disposals.ts'
 import {findReferencingTables, findRowsContaining, findTablesContaining} from '../../support/privacy/remains.ts'
 import {submitWithReason} from '../../support/retype.ts'
@@ -31,7 +31,7 @@ const idOf = (address: string) => address.slice(-26)
 async function office(t: ExecutionContext) {
   const made = await docketOffice(t)
   const {deps, head, chief, province, colleague} = made
-  const lists = hrDisposalActions(t, deps, made)
+  const lists = createHrRecordDisposalActions(t, deps, made)
   const who = await colleague('ซื่อ ตรงดี')
   const dpo = await colleague('คุ้ม ครองดี', ['privacy-officer'])
   async function send(by: Client, path: string, fields: Record<string, string> = {}) {

@@ -12,7 +12,7 @@ import {verifyTrail} from '#services/seals'
 import {addDays} from '#thai'
 import shipped from '../../../rules/parameters/retention.json' with {type: 'json'}
 import {serve} from '../../support/app.ts'
-import {linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -20,16 +20,16 @@ import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {person, signedInClient} from '../../support/people.ts'
-import {disposalListActions, privacyRootPath} from '../../support/privacy/disposals.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
 import {findTablesContaining} from '../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {paperSignatureActions} from '../../support/services/pen.ts'
+import {createPaperSignatureActions} from '../../support/services/pen.ts'
 
 const closed = {state: 'closed', outcome: 'solved', closedOn: '2027-01-15'} as const
 const runOut = '2037-01-16'
 
 async function office(t: ExecutionContext, closedMatters = 0) {
-  const made = await linkOffice(t)
+  const made = await setUpReferralOffice(t)
   const matters = []
   for (let count = 0; count < closedMatters; count += 1) {
     const matter = await made.matter({}, {name: `นางบัว ที่${'กขคง'[count]}`, address: null, phone: null, email: null})
@@ -38,7 +38,7 @@ async function office(t: ExecutionContext, closedMatters = 0) {
   }
   if (closedMatters > 0) made.on(runOut)
   const dpo = await made.as('privacy-officer')
-  return {...made, ...disposalListActions(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
+  return {...made, ...createRecordDisposalActions(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
 }
 
 quick(test)('a record expires on the day after its retention period ends, including around 29 February', (t) => {
@@ -310,7 +310,7 @@ onceOf(test)(
     const head = await as('centre-head')
     const chief = await as('head-of-office')
     const governor = await as('governor')
-    const {listed} = disposalListActions(t, deps, {chief, governor})
+    const {listed} = createRecordDisposalActions(t, deps, {chief, governor})
     Object.assign(deps.clock, {today: () => runOut})
     const figures = async () =>
       countMatters(deps.db, await deps.abilityOf(systemActor), parseReportPeriod({year: '2569'}, '2027-01-15'))
@@ -345,7 +345,7 @@ test('a paper approval of a disposal list that was entered by mistake can be wit
   const list = await listed(head)
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   await list.sign(chief, {outcome: 'agree'})
-  const pen = paperSignatureActions(t, head, `/decisions/${id}`, governor.accountId)
+  const pen = createPaperSignatureActions(t, head, `/decisions/${id}`, governor.accountId)
   await pen.record('approve', '16/1/2580', chief)
   t.is(await pen.takeBack(), 303)
   t.is(await list.order(), 409)

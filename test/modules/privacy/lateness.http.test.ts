@@ -1,10 +1,10 @@
 import test from 'ava'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {dataBreach} from '../../support/privacy/duties.ts'
+import {setUpPendingDataBreach} from '../../support/privacy/duties.ts'
 
 test('a complete, timely data breach notice stays on time after a later supplement, and the 72-hour check asks for a missing completion date', async (t) => {
-  const breach = await dataBreach(t, 'supplement')
+  const breach = await setUpPendingDataBreach(t, 'supplement')
   const {deps, owner, take} = breach
   const result = async () =>
     (await checkAndListRuleResults(breach, 'data-protection/breach-in-72-hours', {full: true}))[0]

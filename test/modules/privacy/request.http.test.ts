@@ -10,7 +10,12 @@ import {readWordPart} from '../../support/formats/word.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {dataRequestsUrl, extractMainHtml, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
+import {
+  dataRequestsUrl,
+  extractMainHtml,
+  locationHeader,
+  setUpDataProtectionOffice,
+} from '../../support/privacy/privacy.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const letter = {
@@ -26,7 +31,7 @@ const letter = {
 quick(test)(
   'an official requests their data and downloads the copy with attachments, which the approving officer cannot open',
   async (t) => {
-    const {accused: he, guardian, head, officer, grant, deps, bySystem} = await privacyOffice(t)
+    const {accused: he, guardian, head, officer, grant, deps, bySystem} = await setUpDataProtectionOffice(t)
     const paper = (officialId: string, name: string) => ({
       name,
       bytes: sampleFileBytes.pdf,
@@ -78,7 +83,7 @@ quick(test)(
 )
 
 test('a decoration nomination appears without HR’s reasons in the data copy, whether the official or the head of HR opens it', async (t) => {
-  const {accused: he, guardian, head, grant, deps} = await privacyOffice(t)
+  const {accused: he, guardian, head, grant, deps} = await setUpDataProtectionOffice(t)
   const {unitId} = await deps.db
     .selectFrom('official')
     .select('unitId')
@@ -107,22 +112,25 @@ test('a decoration nomination appears without HR’s reasons in the data copy, w
   }
 })
 
-quick(test)('an official’s personal data copy is identical whether or not a disciplinary case about them exists', async (t) => {
-  const {accused: he, docket, grant, deps} = await privacyOffice(t)
-  const path = locationHeader(await he.postJson(`${dataRequestsUrl}/own`, {}))
-  await grant(path)
-  const copy = async () => extractMainHtml(await he.get(`${path}/copy`)).replace(/\d\d:\d\d/g, '')
-  const before = await copy()
-  const {put, take, accusedIds} = await docket()
-  await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
-  await take('grounds-decided', {grounds: 'serious', corruption: 'yes', words: 'มีมูล'}, undefined, accusedIds[0])
-  await deps.db.updateTable('official').set({disciplinaryCaseOpenedOn: '2026-10-02'}).execute()
-  t.regex(before, /ไม่ว่าจะมีอยู่หรือไม่/)
-  t.is(await copy(), before)
-})
+quick(test)(
+  'an official’s personal data copy is identical whether or not a disciplinary case about them exists',
+  async (t) => {
+    const {accused: he, docket, grant, deps} = await setUpDataProtectionOffice(t)
+    const path = locationHeader(await he.postJson(`${dataRequestsUrl}/own`, {}))
+    await grant(path)
+    const copy = async () => extractMainHtml(await he.get(`${path}/copy`)).replace(/\d\d:\d\d/g, '')
+    const before = await copy()
+    const {put, take, accusedIds} = await docket()
+    await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
+    await take('grounds-decided', {grounds: 'serious', corruption: 'yes', words: 'มีมูล'}, undefined, accusedIds[0])
+    await deps.db.updateTable('official').set({disciplinaryCaseOpenedOn: '2026-10-02'}).execute()
+    t.regex(before, /ไม่ว่าจะมีอยู่หรือไม่/)
+    t.is(await copy(), before)
+  },
+)
 
 test('for an official’s written request, the head of HR obtains the copy, limited to what the head of HR may read', async (t) => {
-  const {accused: he, guardian, head, grant, colleague, deps} = await privacyOffice(t)
+  const {accused: he, guardian, head, grant, colleague, deps} = await setUpDataProtectionOffice(t)
   const his = {...letter, from: 'official', applicant: he.name}
   t.deepEqual(
     listInvalidFields(
@@ -151,7 +159,7 @@ test('for an official’s written request, the head of HR obtains the copy, limi
 })
 
 test('rejecting a data request needs a reason, no one answers their own request, and the yearly report includes file correction requests', async (t) => {
-  const {accused: he, guardian, chief, head, grant, deps} = await privacyOffice(t)
+  const {accused: he, guardian, chief, head, grant, deps} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, letter))
   t.is((await guardian.getJson(path)).json().badge.tone, 'danger')
   t.is((await head.get(path)).status, 404)
@@ -192,7 +200,7 @@ test('rejecting a data request needs a reason, no one answers their own request,
 })
 
 test('a written request’s receipt date can be corrected even after the answer, and the 30-day deadline moves with it', async (t) => {
-  const {guardian, accused: he} = await privacyOffice(t)
+  const {guardian, accused: he} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, letter))
   const correct = (at: string, receivedOn: string, reason = 'พิมพ์ผิด') =>
     guardian.post(`${at}/receipt`, {receivedOn, reason})
@@ -217,7 +225,7 @@ test('an account without a personnel file cannot ask for its own data', async (t
 })
 
 test('erasure and objection requests need a written answer, produce no data copy, and are checked by their own rule', async (t) => {
-  const {accused: he, guardian, grant, deps} = await privacyOffice(t)
+  const {accused: he, guardian, grant, deps} = await setUpDataProtectionOffice(t)
   const ask = (kind: string, words = 'รูปถ่ายบนเว็บไซต์') => he.postJson(`${dataRequestsUrl}/objection`, {kind, words})
   t.deepEqual(Object.keys((await ask('see', '')).json().error.fields), ['kind', 'words'])
   for (const [kind, named, caution] of [

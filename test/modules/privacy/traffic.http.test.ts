@@ -9,8 +9,8 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {addDays, bangkokInstant} from '#thai'
 import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {person} from '../../support/people.ts'
-import {disposalListActions} from '../../support/privacy/disposals.ts'
-import {withoutReplay} from '../../support/replay.ts'
+import {createRecordDisposalActions} from '../../support/privacy/disposals.ts'
+import {disablePermissionReplay} from '../../support/replay.ts'
 
 async function office(t: ExecutionContext) {
   const made = await centreWithPortal(t)
@@ -36,7 +36,7 @@ async function office(t: ExecutionContext) {
 
 test('the traffic log records who opened which page, but no user input and nothing that reveals a complaint', async (t) => {
   const {deps, admin, nobody, officer, as, matter, send, kept} = await office(t)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const {address: path} = await matter()
   const hr = await as('hr-head')
   await admin.get('/accounts?q=secret')
@@ -62,7 +62,7 @@ test('the traffic log records who opened which page, but no user input and nothi
 test('traffic log entries are deleted after 90 full days, unless they are under legal hold', async (t) => {
   const made = await office(t)
   const {deps, as, lineAt, ago, night, outcome} = made
-  const {hold} = disposalListActions(t, deps, made)
+  const {hold} = createRecordDisposalActions(t, deps, made)
   const dpo = await as('privacy-officer')
   await lineAt(ago(200), 'นายดำ แดง')
   await lineAt(new Date(Date.parse(ago(90)) - 1).toISOString(), 'too old')

@@ -1,14 +1,19 @@
 import test from 'ava'
-import {linkOffice} from '../../support/damrongtham/links.ts'
-import {addedLetterSentence, letterRewordingSteps} from '../../support/damrongtham/rewording.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
+import {addedLetterSentence, createLetterEditingActions} from '../../support/damrongtham/rewording.ts'
 import {privacyRootPath} from '../../support/privacy/disposals.ts'
-import {dataBreachesUrl, dataRequestsUrl, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
-import {pdfNamed} from '../../support/services/stored-files.ts'
+import {
+  dataBreachesUrl,
+  dataRequestsUrl,
+  locationHeader,
+  setUpDataProtectionOffice,
+} from '../../support/privacy/privacy.ts'
+import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('the text of a data request’s answer and of data breach letters can be edited before the letters get their numbers', async (t) => {
-  const {guardian, head, accused: official, grant} = await privacyOffice(t)
-  const {addSentence, rewordAndNumber} = letterRewordingSteps(t, guardian, head)
+  const {guardian, head, accused: official, grant} = await setUpDataProtectionOffice(t)
+  const {addSentence, rewordAndNumber} = createLetterEditingActions(t, guardian, head)
   const request = locationHeader(await official.postJson(`${dataRequestsUrl}/own`, {}))
   await grant(request)
   await rewordAndNumber(`${request}/letter`)
@@ -19,7 +24,7 @@ test('the text of a data request’s answer and of data breach letters can be ed
   const sendings = {notice: {notifiedOn: '14/1/2570', notifiedTime: '9.00'}, supplement: {lastSentOn: '15/1/2570'}}
   for (const [step, fields] of Object.entries(sendings)) {
     await addSentence(`${breach}/${step}`)
-    t.is((await guardian.upload(`${breach}/${step}`, fields, pdfNamed('signed.pdf', 'scan'))).status, 303)
+    t.is((await guardian.upload(`${breach}/${step}`, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303)
     t.true((await printedText(guardian, print)).includes(addedLetterSentence), step)
     t.regex((await guardian.get(`${print}?as=scan`)).text, /^%PDF/)
   }
@@ -29,12 +34,12 @@ test('the text of a data request’s answer and of data breach letters can be ed
 })
 
 test('a disposal proposal saved as a draft can have its text edited, and is then submitted for approval only once', async (t) => {
-  const {deps, matter, on, head, governor} = await linkOffice(t)
+  const {deps, matter, on, head, governor} = await setUpReferralOffice(t)
   const {id, put} = await matter()
   await put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
   on('2037-01-16')
   const proposal = `${(await head.post(`${privacyRootPath}/retention/matter/list`, {records: id, asDraft: 'on'})).location}/proposal`
-  const editor = await letterRewordingSteps(t, head, governor).addSentence(proposal)
+  const editor = await createLetterEditingActions(t, head, governor).addSentence(proposal)
   t.is((await head.post(proposal, {version: '1'})).status, 303)
   t.is((await head.post(proposal, {version: '2'})).status, 409)
   t.is((await head.get(editor)).status, 409)

@@ -1,21 +1,27 @@
 import test, {type ExecutionContext} from 'ava'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idFromPath, postAccepted, readPageJson, returnInput, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {
+  acknowledgeDecisionInput,
+  idFromPath,
+  postAccepted,
+  readPageJson,
+  returnForRevisionInput,
+} from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
 import {
   submitAllPracticeScores,
   submitAssessmentConclusion,
   submitPracticeForm,
 } from '../../support/quality/assessments.ts'
-import {startedPeerAssessment} from '../../support/quality/quality.ts'
-import {watchWrites} from '../../support/trail-gaps.ts'
+import {setUpStartedPeerAssessment} from '../../support/quality/quality.ts'
+import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 async function report(
   t: ExecutionContext,
   {chief, governor}: Record<'chief' | 'governor', Staff>,
   page: string,
-  outcome = takeNoteInput,
+  outcome = acknowledgeDecisionInput,
 ) {
   const paper = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
   await postAccepted(t, governor, `${paper}/signature`, outcome)
@@ -43,11 +49,11 @@ onceOf(test)(
     await deps.db.updateTable('qualityAssessment').set(days).execute()
     const later = await assess('2570')
     const {actions} = await readPageJson(chief, later)
-    const found = await watchWrites(deps)
+    const found = await watchForAuditTrailGaps(deps)
     await resubmitForm(t, auditor, `${page}/revision`, {}, 403)
     await resubmitForm(t, chief, (await readPageJson(chief, page)).menu[0].href)
     await resubmitForm(t, chief, `${page}/conclusion`)
-    await report(t, office, page, returnInput)
+    await report(t, office, page, returnForRevisionInput)
     await postAccepted(t, chief, `${page}/reopening`)
     await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
     await report(t, office, page)
@@ -62,7 +68,7 @@ onceOf(test)(
 )
 
 test('only the assessor can amend an external assessment, and the amendment can be sent once the governor has noted it', async (t) => {
-  const office = await startedPeerAssessment(t)
+  const office = await setUpStartedPeerAssessment(t)
   const {chief, assessor, assessment: page, deps} = office
   async function sendLetter(sentLetter: string, status: number) {
     const {version} = await deps.db.selectFrom('qualityAssessment').select('version').executeTakeFirstOrThrow()
@@ -101,7 +107,7 @@ test('a draft amendment can be discarded only while the assessment matches the r
   await resubmitForm(t, chief, drop, {}, 409)
   await submitAllPracticeScores(t, chief, page, '4')
   await resubmitForm(t, chief, `${page}/conclusion`)
-  await report(t, office, page, returnInput)
+  await report(t, office, page, returnForRevisionInput)
   await resubmitForm(t, auditor, drop, {}, 403)
   await resubmitForm(t, chief, (await readPageJson(chief, page)).menu.at(-1).href)
   t.like(await stored(), noted)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {readPageJson} from '../../support/audit/audit-plans.ts'
-import {unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
+import {setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
 
 test('an assessor entered by mistake is withdrawn from the team, loses access, and can then be removed from the register', async (t) => {
-  const {deps, chief, auditor, outsider, assessment} = await unitWithAppointedAssessor(t)
+  const {deps, chief, auditor, outsider, assessment} = await setUpAssessmentWithAssessor(t)
   const [{href, withdraw}] = (await readPageJson(chief, `${assessment}/assessors`)).members
   await resubmitForm(t, chief, `${href}/removal`, {}, 409)
   await resubmitForm(t, auditor, withdraw, {}, 403)

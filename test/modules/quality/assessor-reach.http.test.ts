@@ -4,10 +4,10 @@ import {newId} from '#lib'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {findAccountActor, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session/session.store.ts'
-import {addresses} from '../../support/addresses.ts'
+import {accessByRoute} from '../../support/addresses.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {depsWithDatabase, serve} from '../../support/app.ts'
-import {idFromPath, postAccepted, readPageJson, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {insertTestLedger} from '../../support/audit/ledgers.ts'
@@ -19,7 +19,7 @@ import {
   assessorInput,
   assessorsUrl,
   engagementSampleInput,
-  unitWithAppointedAssessor,
+  setUpAssessmentWithAssessor,
 } from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
@@ -41,7 +41,7 @@ const lists = [
 onceOf(test)(
   'an assessor can open their own assessment and its sampled engagements, but no other restricted route',
   async (t) => {
-    const {outsider, assessment, sampled, others, chief} = await unitWithAppointedAssessor(t)
+    const {outsider, assessment, sampled, others, chief} = await setUpAssessmentWithAssessor(t)
     const own = idFromPath(assessment)
     const elsewhere = idFromPath(
       await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'})),
@@ -56,7 +56,7 @@ onceOf(test)(
       if (method === 'GET' && (await chief.client.get(target)).status === 200) openToChief++
       if (status !== 403 && status !== 404) found.push(`${method} ${target} ${status}`)
     }
-    for (const [address, may] of Object.entries(addresses)) {
+    for (const [address, may] of Object.entries(accessByRoute)) {
       if (may === 'public' || may === 'everybody' || lists.includes(address) || ofPlanning.test(address)) continue
       const [method = '', path = ''] = address.split(' ')
       const of = (id: string) => path.replace(':id', id).replace(/:\w+/g, () => newId())
@@ -78,7 +78,7 @@ const linksIn = (html: string) =>
   new Set([...html.matchAll(/<a[^>]* href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&')))
 
 test('an assessor’s lists contain only the records that the assessor may open', async (t) => {
-  const {outsider, assessment, sampled} = await unitWithAppointedAssessor(t)
+  const {outsider, assessment, sampled} = await setUpAssessmentWithAssessor(t)
   const hrefs = (page: {items: {href: string}[]}) => page.items.map(({href}) => href).sort()
   t.deepEqual(hrefs(await readPageJson(outsider, '/audit/quality/assessments')), [assessment])
   const list = await readPageJson(outsider, '/audit/engagements?year=2569')
@@ -96,7 +96,7 @@ test('an assessor’s lists contain only the records that the assessor may open'
 })
 
 onceOf(test)('an assessor can read the ledgers of sampled engagements only', async (t) => {
-  const {deps, outsider, sampled, others, unit} = await unitWithAppointedAssessor(t)
+  const {deps, outsider, sampled, others, unit} = await setUpAssessmentWithAssessor(t)
   const statuses = []
   for (const id of [sampled[0] ?? '', others[0] ?? '']) {
     const ledger = await insertTestLedger(deps, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
@@ -106,7 +106,7 @@ onceOf(test)('an assessor can read the ledgers of sampled engagements only', asy
 })
 
 test('an assessor can open the conformance evidence beside each score, until the evidence is withdrawn', async (t) => {
-  const {outsider, chief, assessment} = await unitWithAppointedAssessor(t)
+  const {outsider, chief, assessment} = await setUpAssessmentWithAssessor(t)
   const input = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
   const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
   const form = '/audit/quality/standards/7.2/evidence/new'
@@ -145,7 +145,7 @@ const actions: Action[] = [
 ]
 
 test('an assessor has no permission on any row outside their assessment and its sample', async (t) => {
-  const {deps, outsider, assessment, sampled, others, unit, agencyId, place} = await unitWithAppointedAssessor(t)
+  const {deps, outsider, assessment, sampled, others, unit, agencyId, place} = await setUpAssessmentWithAssessor(t)
   const actor = await findAccountActor(deps.db, outsider.accountId, deps.clock.today())
   if (!actor) return t.fail()
   const ability = await deps.abilityOf(actor)
@@ -181,7 +181,7 @@ test('an assessor has no permission on any row outside their assessment and its 
 })
 
 test('the day after an assessor’s access ends, pages return 403 with the end date', async (t) => {
-  const {deps, outsider, assessment, sampled} = await unitWithAppointedAssessor(t)
+  const {deps, outsider, assessment, sampled} = await setUpAssessmentWithAssessor(t)
   const later = depsWithDatabase(deps.db, {today: '2027-07-01'})
   const client = await serve(t, later)
   const token = await openSession(deps.db, {
@@ -251,7 +251,7 @@ test('an assessor can read a sampled report’s approval request, and gets no li
   const {deps, chief, governor, staff, address, answers, issued, sendsUp} = await setUpFindingResponses(t)
   await answers(await issued())
   const paper = await sendsUp()
-  await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   const list = '/audit/quality/assessments'
   for (const year of ['2569', '2570']) await postAccepted(t, chief, list, {year})
   await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: '2027-01-10'}).execute())

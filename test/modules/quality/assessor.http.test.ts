@@ -8,7 +8,7 @@ import {
   assessorAppointmentInput,
   assessorInput,
   assessorsUrl,
-  unitWithAppointedAssessor,
+  setUpAssessmentWithAssessor,
 } from '../../support/quality/assessors.ts'
 import {printedText} from '../../support/services/wording.ts'
 
@@ -88,7 +88,7 @@ test('an appointed assessor must be independent and qualified, with their own ex
 })
 
 test('when an assessor turns out not to be independent during the assessment, the chief auditor is warned and can end the assessor’s access immediately', async (t) => {
-  const {deps, chief, outsider, assessment, agencyId} = await unitWithAppointedAssessor(t)
+  const {deps, chief, outsider, assessment, agencyId} = await setUpAssessmentWithAssessor(t)
   t.is((await outsider.client.get(assessment)).status, 200)
   await insertTestOfficial(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
   const page = await readPageJson(chief, `${assessment}/assessors`)
@@ -107,7 +107,7 @@ test('when an assessor turns out not to be independent during the assessment, th
 })
 
 test('each record that an assessor opens is recorded in the trail once a day, visible to the chief auditor and governor', async (t) => {
-  const {chief, governor, outsider, assessment, sampled} = await unitWithAppointedAssessor(t)
+  const {chief, governor, outsider, assessment, sampled} = await setUpAssessmentWithAssessor(t)
   const [engagement = ''] = sampled
   for (const _ of [1, 2]) t.is((await outsider.client.get(`/audit/engagements/${engagement}/papers`)).status, 200)
   await outsider.client.get(assessment)
@@ -122,7 +122,7 @@ test('each record that an assessor opens is recorded in the trail once a day, vi
 
 quick(test)('an assessor’s notes are hidden from the audit unit and from other assessors', async (t) => {
   const {chief, governor, outsider, assessment, staff, register, choose, accountNameOf} =
-    await unitWithAppointedAssessor(t)
+    await setUpAssessmentWithAssessor(t)
   const notes = `${assessment}/notes`
   t.is((await outsider.client.post(notes, {words: ''})).status, 422)
   await postAccepted(t, outsider, notes, {about: '1110', words: 'ถามเรื่องการรายงานตรง', version: '0'})
@@ -147,7 +147,7 @@ quick(test)('an assessor’s notes are hidden from the audit unit and from other
 })
 
 test('the signer of the report is warned of an assessor who is not independent', async (t) => {
-  const {deps, chief, governor, outsider, assessment, agencyId} = await unitWithAppointedAssessor(t)
+  const {deps, chief, governor, outsider, assessment, agencyId} = await setUpAssessmentWithAssessor(t)
   await postAccepted(t, chief, `${assessment}/start`)
   await submitAllPracticeScores(t, outsider, assessment, '4')
   await postAccepted(t, outsider, `${assessment}/draft`, {version: '2'})
@@ -162,7 +162,7 @@ test('the signer of the report is warned of an assessor who is not independent',
 })
 
 test('the assessment report names its assessors', async (t) => {
-  const {chief, auditor, outsider, assessment} = await unitWithAppointedAssessor(t)
+  const {chief, auditor, outsider, assessment} = await setUpAssessmentWithAssessor(t)
   const named = async (path: string) =>
     (await readPageJson(chief, `${path}/print`)).document.blocks[0].rows.filter(({label}: {label: string}) =>
       label.includes('ผู้ประเมิน'),

@@ -2,7 +2,7 @@ import test from 'ava'
 import {extractFormErrors, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {insertTestEngagement} from '../../support/compliance/rule-subjects.ts'
-import {assessedUnit, engagementSampleInput, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
+import {assessedUnit, engagementSampleInput, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
 
 const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
 
@@ -43,7 +43,7 @@ test('a stratified sample is drawn from completed engagements, excludes cancelle
 })
 
 test('a sampled engagement that is later cancelled is flagged, and is replaced by another from its stratum', async (t) => {
-  const {deps, chief, outsider, assessment, sampled, others} = await unitWithAppointedAssessor(t)
+  const {deps, chief, outsider, assessment, sampled, others} = await setUpAssessmentWithAssessor(t)
   const sample = `${assessment}/sample`
   const [gone = ''] = sampled
   await writeFixture(deps, (db) =>
@@ -65,7 +65,7 @@ test('a sampled engagement that is later cancelled is flagged, and is replaced b
 })
 
 test('only the chief auditor can add a completed engagement to the sample, with a reason, which opens it to the assessor', async (t) => {
-  const {chief, outsider, assessment, others} = await unitWithAppointedAssessor(t)
+  const {chief, outsider, assessment, others} = await setUpAssessmentWithAssessor(t)
   const [wanted = ''] = others
   const input = {engagementId: wanted, reason: 'มีข้อร้องเรียน'}
   t.is((await outsider.client.post(`${assessment}/sample/engagements`, input)).status, 403)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {postAccepted, readPageJson, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {quick} from '../../support/marks.ts'
 import {loadModuleResponsibilities} from '../../support/personnel/leaving.ts'
@@ -9,7 +9,11 @@ import {
   submitAssessmentConclusion,
   submitPracticeForm,
 } from '../../support/quality/assessments.ts'
-import {externalAssessmentInput, externalAssessmentsUrl, startedPeerAssessment} from '../../support/quality/quality.ts'
+import {
+  externalAssessmentInput,
+  externalAssessmentsUrl,
+  setUpStartedPeerAssessment,
+} from '../../support/quality/quality.ts'
 
 const awaits = async (who: Parameters<typeof readPageJson>[0]): Promise<string[]> =>
   (await readPageJson(who, '/')).awaits.map(({label}: {label: string}) => label)
@@ -20,7 +24,7 @@ const codesOf = (page: {groups: {items: {code: string}[]}[]}): string[] =>
 quick(test)(
   'an external assessment is drafted, answered and concluded, then reported to the governor and the Comptroller General’s Department',
   async (t) => {
-    const {chief, auditor, governor, assessor, assessment} = await startedPeerAssessment(t)
+    const {chief, auditor, governor, assessor, assessment} = await setUpStartedPeerAssessment(t)
     t.is((await chief.client.get(`${assessment}/scores`)).status, 403, 'nobody scores his own unit')
     t.like(await readPageJson(auditor, assessment), {
       title: 'การประเมินโดยหน่วยตรวจสอบภายในจังหวัดอื่น ปีงบประมาณ 2570',
@@ -60,7 +64,7 @@ quick(test)(
     t.true((await awaits(chief)).includes('เสนอผลประเมินคุณภาพต่อผู้ว่าฯ'))
     const paper = await postAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
     t.is((await chief.client.get(`${assessment}/letter`)).status, 404, 'the governor comes first')
-    await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
+    await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
     const letter = await chief.client.get(`${assessment}/letter`)
     t.regex(letter.text, /อธิบดีกรมบัญชีกลาง[\s\S]*เผยแพร่แล้วเมื่อเดือนตุลาคม/)
     const {version} = (await readPageJson(chief, `${assessment}/sending`)).form
@@ -74,7 +78,7 @@ quick(test)(
 )
 
 test('a draft assessment can be sent only when every low score has a recorded gap for the audit unit to answer', async (t) => {
-  const {deps, auditor, assessor, assessment} = await startedPeerAssessment(t)
+  const {deps, auditor, assessor, assessment} = await setUpStartedPeerAssessment(t)
   await submitAllPracticeScores(t, assessor, assessment, '4', {'1000.2': '1', '2500.1': '2'})
   const edit = (code: string) => `${assessment}/practices/${code}/edit`
   const page = await readPageJson(assessor, assessment)
@@ -100,7 +104,7 @@ test('a draft assessment can be sent only when every low score has a recorded ga
 })
 
 test('an assessor sees their own assessment and the self-assessments, but no audit work', async (t) => {
-  const {chief, assessor, assessment, governor} = await startedPeerAssessment(t)
+  const {chief, assessor, assessment, governor} = await setUpStartedPeerAssessment(t)
   const own = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   const list = await readPageJson(assessor, '/audit/quality/assessments')
   t.deepEqual(list.items.map(({href}: {href: string}) => href).sort(), [assessment, own].sort())
@@ -121,7 +125,7 @@ test('an assessor sees their own assessment and the self-assessments, but no aud
 })
 
 test('quality assessment pages return 404 for roles that have no part in them', async (t) => {
-  const {chief, assessor, assessment, staff, id} = await startedPeerAssessment(t)
+  const {chief, assessor, assessment, staff, id} = await setUpStartedPeerAssessment(t)
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
     await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),

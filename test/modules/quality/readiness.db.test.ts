@@ -1,10 +1,14 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {translator} from '#core'
-import {buildAuditUnitConduct, type ConductRows} from '#modules/audit'
+import {type AuditUnitWorkRecords, buildAuditUnitWorkSummary} from '#modules/audit'
 import {loadRuleDeadlines} from '#modules/compliance'
-import type {CollectorInput} from '#modules/quality/readiness/collector.ts'
-import {collectedEdition, collectorsByStandard, conformanceCollectors} from '#modules/quality/readiness/collectors.ts'
+import type {ConformanceCheckInput} from '#modules/quality/readiness/collector.ts'
+import {
+  collectorsByStandard,
+  conformanceCollectors,
+  readinessBaseEdition,
+} from '#modules/quality/readiness/collectors.ts'
 import {deadlineRules} from '#modules/quality/readiness/params.ts'
 import {standardReadinessPercent} from '#modules/quality/readiness/readiness.ts'
 import {parseStandardsEditions} from '#modules/quality/standard/read-editions.ts'
@@ -15,7 +19,7 @@ import {quick} from '../../support/marks.ts'
 quick(test)(
   'at least 40 of the 52 standards get evidence from records automatically, and the others describe the evidence to add',
   (t) => {
-    const codes = requireStandardsEdition(collectedEdition).standards.map(({code}) => code)
+    const codes = requireStandardsEdition(readinessBaseEdition).standards.map(({code}) => code)
     const spoken = Object.keys(collectorsByStandard)
     t.true(spoken.length >= 40)
     t.deepEqual(
@@ -32,12 +36,12 @@ quick(test)(
   'when a new edition reuses a standard’s code, readiness is calculated from the mapping between editions and not from the matching code',
   (t) => {
     const fileOf = (id: string) => JSON.parse(readFileSync(`rules/standards/${id}.json`, 'utf8'))
-    const old = fileOf(collectedEdition)
+    const old = fileOf(readinessBaseEdition)
     const standards = old.standards.map((each: {code: string}) => ({
       ...each,
       crosswalk: [each.code === '6.2' ? '1.2' : each.code],
     }))
-    const next = {...old, edition: 'global-2030', from: '2030-01-01', crosswalkTo: collectedEdition, standards}
+    const next = {...old, edition: 'global-2030', from: '2030-01-01', crosswalkTo: readinessBaseEdition, standards}
     const files = [old, next, fileOf('comptroller-general-2561')]
     const read = parseStandardsEditions(
       files.map((file) => ({path: `standards/${file.edition}.json`, text: JSON.stringify(file)})),
@@ -46,7 +50,7 @@ quick(test)(
     const readiness = new Map([standing('1.2', 40), standing('6.2', 90)].map((each) => [each.code, each]))
     const charterOf = (id: string) =>
       read.find((each) => each.edition === id)?.standards.find(({code}) => code === '6.2') as Standard
-    t.is(standardReadinessPercent(readiness, charterOf(collectedEdition)), 90)
+    t.is(standardReadinessPercent(readiness, charterOf(readinessBaseEdition)), 90)
     t.is(standardReadinessPercent(readiness, charterOf('global-2030')), 40)
   },
 )
@@ -56,9 +60,9 @@ test('an audit report that was never submitted counts against readiness from the
   const {dueOn} = await loadRuleDeadlines(deps, deps.db, deadlineRules)
   const engagement = {id: 'E', kind: 'compliance', cancelledOn: null, startedOn: '2026-09-01', report: null}
   const ended = {...engagement, planItemId: null, fieldworkEndedOn: '2026-10-10', reportSubmittedOn: null}
-  const rows = {engagements: [ended], findings: [], looks: new Map()} as unknown as ConductRows
+  const rows = {engagements: [ended], findings: [], looks: new Map()} as unknown as AuditUnitWorkRecords
   const lateOn = (day: string) => {
-    const grounds = {conduct: buildAuditUnitConduct(rows, '2026-10-01', day), dueOn} as CollectorInput
+    const grounds = {conduct: buildAuditUnitWorkSummary(rows, '2026-10-01', day), dueOn} as ConformanceCheckInput
     const {shows, against} = conformanceCollectors.reportInTime(grounds)
     return [shows.length, against.length]
   }

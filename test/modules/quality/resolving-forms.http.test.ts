@@ -1,11 +1,15 @@
 import test from 'ava'
-import {externalAssessmentForm, externalCycleForm, qualityReportForm} from '#modules/quality/resolving-forms.ts'
+import {
+  findFormToFixAssessmentCycleBreach,
+  findFormToFixExternalAssessmentBreach,
+  findFormToFixQualityReportBreach,
+} from '#modules/quality/resolving-forms.ts'
 import {assertOpensForm} from '../../duties/linked-form.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {idFromPath, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, idFromPath, postAccepted} from '../../support/audit/audit-plans.ts'
 import {enterPastAssessment} from '../../support/audit/yearly-duties.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {assessorInput, assessorsUrl, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
+import {assessorInput, assessorsUrl, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
 
 const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof auditOffice>>) => ({
   deps,
@@ -17,7 +21,7 @@ const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof auditOffic
 })
 
 test('compliance results link to an assessment’s next step, and to the assessor who is not independent', async (t) => {
-  const office = await unitWithAppointedAssessor(t)
+  const office = await setUpAssessmentWithAssessor(t)
   const {chief, outsider, assessment: page} = office
   const context = createContext(office)
   const member = await office.register({name: 'นายวิทยา แสงอรุณ'})
@@ -25,12 +29,12 @@ test('compliance results link to an assessment’s next step, and to the assesso
     role: 'member',
     accountName: await office.accountNameOf(await office.staff(null, 'วิทยา')),
   })
-  t.is(await externalCycleForm(context), `${page}/start`)
+  t.is(await findFormToFixAssessmentCycleBreach(context), `${page}/start`)
   await postAccepted(t, chief, `${page}/start`)
   await submitAllPracticeScores(t, outsider, page, '4')
-  t.deepEqual(await externalCycleForm(context), {waitsFor: 'assessor'})
+  t.deepEqual(await findFormToFixAssessmentCycleBreach(context), {waitsFor: 'assessor'})
   await postAccepted(t, outsider, `${page}/draft`, {version: '2'})
-  t.is(await externalCycleForm(context), `${page}#answers`)
+  t.is(await findFormToFixAssessmentCycleBreach(context), `${page}#answers`)
   await assertOpensForm(t, chief.client, `${page}#answers`)
   await postAccepted(t, chief, `${page}/answers`)
   await submitAssessmentConclusion(t, outsider, page)
@@ -41,7 +45,7 @@ test('compliance results link to an assessment’s next step, and to the assesso
     assessorInput({name: 'นายวิทยา แสงอรุณ', workedUntil: '2026-12-31', version: '1'}),
   )
   t.is(
-    await externalAssessmentForm(idFromPath(page), 'assessorsIndependent', context),
+    await findFormToFixExternalAssessmentBreach(idFromPath(page), 'assessorsIndependent', context),
     `${assessorsUrl}/${member}/edit`,
   )
 })
@@ -52,11 +56,11 @@ test('a compliance result that lacks data about a past assessment links to the r
   const page = await enterPastAssessment(t, office.chief, '2026-06-30')
   const findForms = () =>
     Array.fromAsync(['standardsRated', 'assessorsIndependent'], (fact) =>
-      externalAssessmentForm(idFromPath(page), fact, context),
+      findFormToFixExternalAssessmentBreach(idFromPath(page), fact, context),
     )
   t.deepEqual(await findForms(), [`${page}/received-report`, `${page}/received-report`])
   const request = await postAccepted(t, office.chief, `${page}/proposal`, {route: 'governor'})
-  await postAccepted(t, office.governor, `${request}/signature`, takeNoteInput)
+  await postAccepted(t, office.governor, `${request}/signature`, acknowledgeDecisionInput)
   t.deepEqual(await findForms(), [`${page}/revision`, `${page}/revision`])
-  t.is(await qualityReportForm(2569, context), null)
+  t.is(await findFormToFixQualityReportBreach(2569, context), null)
 })

@@ -1,14 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {assessmentApproval} from '#modules/quality/assessment/assessment.paper.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {documentCell, numericCell, parseDecisionContent, parseFrozenNames} from '#services/approvals'
+import {documentCell, numericCell, parseDecisionContent, parseNamesAtSubmission} from '#services/approvals'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idFromPath, postAccepted, readPageJson, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {submitWithTextFile} from '../../support/external-findings.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {assessedUnit, assessorAppointmentInput, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
-import {externalAssessmentInput, externalAssessmentsUrl, startedPeerAssessment} from '../../support/quality/quality.ts'
+import {assessedUnit, assessorAppointmentInput, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
+import {
+  externalAssessmentInput,
+  externalAssessmentsUrl,
+  setUpStartedPeerAssessment,
+} from '../../support/quality/quality.ts'
 
 const assessments = '/audit/quality/assessments'
 const newReport = `${externalAssessmentsUrl}/received-report`
@@ -34,12 +38,12 @@ test('the letter for an amended report cites the earlier letter, but correcting 
   const page = await postAccepted(t, chief, newReport, report)
   const sendLetter = (sentLetter: string) =>
     resubmitForm(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   await sendLetter('มห 0017/8')
   await sendLetter('มห 0017/88')
   t.notRegex(await readHtml(chief, `${page}/letter`), /อ้างถึง/)
   await resubmitForm(t, chief, `${page}/revision`)
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   for (const path of [page, `${page}/letter`]) t.regex(await readHtml(chief, path), /letter\?edition(=|&#x3D;)2/)
   for (const number of [null, 'มห 0017/9', 'มห 0017/99']) {
     if (number) await sendLetter(number)
@@ -48,7 +52,7 @@ test('the letter for an amended report cites the earlier letter, but correcting 
 })
 
 test('a quality report prints recommendation sources and the maximum score, and an approval request made before they were printed is not flagged as changed', async (t) => {
-  const {chief, governor, assessor, assessment: page, deps} = await startedPeerAssessment(t)
+  const {chief, governor, assessor, assessment: page, deps} = await setUpStartedPeerAssessment(t)
   const previous = await postAccepted(t, chief, newReport, report)
   await planRemedy(t, chief, previous)
   t.regex(await readHtml(assessor, previous), /ขอแก้คำสั่ง.*งดเป็นเจ้าหน้าที่พัสดุ/s)
@@ -79,13 +83,13 @@ test('a quality report prints recommendation sources and the maximum score, and 
     assessmentApproval.drifted?.(
       deps,
       deps.db,
-      {...request, document, names: parseFrozenNames(request)},
+      {...request, document, names: parseNamesAtSubmission(request)},
       deps.clock.today(),
     )
   t.deepEqual(await compare(), [])
   scores.rows.pop()
   t.is((await compare())?.length, 1)
-  await postAccepted(t, governor, `${path}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${path}/signature`, acknowledgeDecisionInput)
   await resubmitForm(t, chief, `${page}/revision`)
   await deps.db.updateTable('decision').set({content}).where('id', '=', request.id).execute()
   await resubmitForm(t, chief, `${page}/revision/removal`)
@@ -97,7 +101,7 @@ test('signers of a quality report are warned while an action in its improvement 
   const page = await postAccepted(t, chief, newReport, report)
   const request = await propose(t, chief, page)
   for (const path of [`${page}/print`, request, `${request}/print`]) t.regex(await readHtml(governor, path), warning)
-  await postAccepted(t, governor, `${request}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${request}/signature`, acknowledgeDecisionInput)
   await planRemedy(t, chief, page)
   t.regex(await readHtml(chief, `${page}/letter`), warning)
   await resubmitForm(t, chief, `${page}/revision`)
@@ -120,7 +124,7 @@ test('the comparison shows a change as the difference of the rounded figures, sk
 })
 
 test('an appointed assessor is treated as an author of a received external report only if the report names that assessor', async (t) => {
-  const {chief, assessment: page, deps} = await unitWithAppointedAssessor(t)
+  const {chief, assessment: page, deps} = await setUpAssessmentWithAssessor(t)
   const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idFromPath(page)]}))[0]?.facts
   const readRole = async () => (await readPageJson(chief, `${page}/assessors`)).members[0].role
   const lead = await readRole()
@@ -174,7 +178,7 @@ test('the assessor of a later assessment can open the earlier received report, b
     register,
     accountNameOf,
     deps,
-  } = await unitWithAppointedAssessor(t)
+  } = await setUpAssessmentWithAssessor(t)
   await postAccepted(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
   const [note] = (await readPageJson(outsider, `${page}/notes`)).items
   await submitWithTextFile(chief, newReport, {...report, kind: 'peer', completedOn: '15/1/2570'}, 'รายงาน.txt')
@@ -251,7 +255,7 @@ test('a quality report with only one date labels it as the completion date, and 
     assessmentApproval.drifted?.(
       deps,
       deps.db,
-      {...request, document: parseDecisionContent({...request, content}), names: parseFrozenNames(request)},
+      {...request, document: parseDecisionContent({...request, content}), names: parseNamesAtSubmission(request)},
       deps.clock.today(),
     )
   const earlier = request.content.replace('วันที่ประเมินแล้วเสร็จ', 'ช่วงเวลาประเมิน')
@@ -264,10 +268,10 @@ test('the page of an assessment says that it shows a draft amendment until the g
   const page = await postAccepted(t, chief, newReport, report)
   const isDraft = async () => /ร่างฉบับแก้ไข/.test((await readPageJson(chief, page)).lead)
   t.false(await isDraft())
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   await resubmitForm(t, chief, `${page}/revision`)
   t.true(await isDraft())
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   t.false(await isDraft())
 })
 

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {
+  acknowledgeDecisionInput,
   extractFormErrors,
   postAccepted,
   readPageJson,
-  returnInput,
-  takeNoteInput,
+  returnForRevisionInput,
 } from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {
@@ -14,7 +14,7 @@ import {
   submitAssessmentConclusion,
   submitPracticeForm,
 } from '../../support/quality/assessments.ts'
-import {rowOpening} from '../../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../../support/tasks.ts'
 
 const assessments = '/audit/quality/assessments'
 
@@ -37,9 +37,9 @@ test('the audit unit scores itself, states its overall rating, plans improvement
   const toConclude = {label: 'สรุปผลการประเมินตนเอง', href: own}
   t.true((await readPageJson(chief, '/')).awaits.some(isLike(toConclude)))
   t.false((await readPageJson(auditor, '/')).awaits.some(isLike(toConclude)))
-  t.regex(await rowOpening(chief.client, `${own}/conclusion`), /ปีงบประมาณ 2570/)
+  t.regex(await findTodayTaskLinkingTo(chief.client, `${own}/conclusion`), /ปีงบประมาณ 2570/)
   await submitAssessmentConclusion(t, chief, own)
-  t.regex(await rowOpening(chief.client, `${own}/proposal`), /ปีงบประมาณ 2570/)
+  t.regex(await findTodayTaskLinkingTo(chief.client, `${own}/proposal`), /ปีงบประมาณ 2570/)
   const page = await readPageJson(chief, own)
   const count = groups.flatMap(({items}: {items: object[]}) => items).length
   t.is(page.result.percent.toFixed(1), ((((count - 1) * 4 + 2) * 100) / (count * 5)).toFixed(1))
@@ -50,7 +50,7 @@ test('the audit unit scores itself, states its overall rating, plans improvement
   })
   const paper = await postAccepted(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
   t.is((await auditor.client.post(`${own}/scores`, {})).status, 409)
-  await postAccepted(t, governor, `${paper}/signature`, returnInput)
+  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   t.is((await readPageJson(chief, own)).badge.label, 'สรุปผลแล้ว', 'sent back it may be opened again')
   const again = await postAccepted(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
   const answers = (await readPageJson(governor, again)).sign.form.fields.outcome.options
@@ -59,12 +59,12 @@ test('the audit unit scores itself, states its overall rating, plans improvement
     ['รับทราบ', 'ส่งกลับให้แก้ไข'],
     'a report for information is not approved',
   )
-  await postAccepted(t, governor, `${again}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${again}/signature`, acknowledgeDecisionInput)
   t.is((await readPageJson(governor, again)).badge.label, 'รับทราบแล้ว')
   t.is((await readPageJson(governor, own)).badge.label, 'รายงานแล้ว')
   const unplanned = {label: 'มอบหมายผู้รับผิดชอบข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
   t.true((await readPageJson(chief, '/')).awaits.some(isLike(unplanned)))
-  t.regex(await rowOpening(chief.client, `${page.actions[0].href}/plan`), /ทบทวนกฎบัตรในเดือนกันยายน/)
+  t.regex(await findTodayTaskLinkingTo(chief.client, `${page.actions[0].href}/plan`), /ทบทวนกฎบัตรในเดือนกันยายน/)
   t.like(await readPageJson(chief, own), {actions: [{badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}]})
   t.regex((await readPageJson(chief, own)).lead, /โปรดระบุผู้รับผิดชอบ/)
   const print = await governor.client.get(`${own}/print`)

@@ -5,20 +5,24 @@ import {createLinkedForm} from '../../duties/linked-form.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {
+  acknowledgeDecisionInput,
   extractFormErrors,
   idFromPath,
   postAccepted,
   readPageJson,
-  takeNoteInput,
 } from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
 import {submitWithTextFile} from '../../support/external-findings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {assessedUnit, assessorAppointmentInput, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
-import {externalAssessmentInput, externalAssessmentsUrl, startedPeerAssessment} from '../../support/quality/quality.ts'
+import {assessedUnit, assessorAppointmentInput, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
+import {
+  externalAssessmentInput,
+  externalAssessmentsUrl,
+  setUpStartedPeerAssessment,
+} from '../../support/quality/quality.ts'
 import {scan} from '../../support/services/pen-office.ts'
-import {watchWrites} from '../../support/trail-gaps.ts'
+import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 const assessments = '/audit/quality/assessments'
 const newReport = `${externalAssessmentsUrl}/received-report`
@@ -42,7 +46,7 @@ onceOf(test)(
   async (t) => {
     const {chief, deps} = await auditOffice(t)
     t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
-    const writes = await watchWrites(deps)
+    const writes = await watchForAuditTrailGaps(deps)
     const page = (await submitWithTextFile(chief, newReport, report, 'รายงาน.txt')).location ?? ''
     await postAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
     const readDueOn = async () => (await readPageJson(chief, assessments)).cycle.dueOn
@@ -87,7 +91,7 @@ test('an invalid received report shows all its errors, and a recommendation with
 })
 
 test('a received report overrides the scores until it is withdrawn, and can be changed only by amendment once the governor has noted it', async (t) => {
-  const {chief, governor, assessor, assessment: page} = await startedPeerAssessment(t)
+  const {chief, governor, assessor, assessment: page} = await setUpStartedPeerAssessment(t)
   const input = {...report, kind: 'peer', completedOn: '5/1/2570'}
   await submitAllPracticeScores(t, assessor, page, '4')
   await resubmitForm(t, chief, `${page}/received-report`, input)
@@ -99,7 +103,7 @@ test('a received report overrides the scores until it is withdrawn, and can be c
     t,
     governor,
     `${await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})}/signature`,
-    takeNoteInput,
+    acknowledgeDecisionInput,
   )
   t.is((await chief.client.get(`${page}/received-report`)).status, 409)
   await resubmitForm(t, chief, `${page}/revision`)
@@ -108,7 +112,7 @@ test('a received report overrides the scores until it is withdrawn, and can be c
 })
 
 test('an assessor who concluded an assessment remains its author after their access ends, and the access can be renewed', async (t) => {
-  const {chief, outsider, assessment: page} = await unitWithAppointedAssessor(t)
+  const {chief, outsider, assessment: page} = await setUpAssessmentWithAssessor(t)
   await resubmitForm(t, chief, `${page}/start`, {startsOn: '10/1/2570'})
   await submitAllPracticeScores(t, outsider, page, '4')
   await postAccepted(t, outsider, `${page}/draft`, {version: '2'})
@@ -146,7 +150,7 @@ test('a declaration of independence is valid for only one assessment, and only i
 })
 
 test('an assessor reads the previous report, its scan and its improvements, but not its sample', async (t) => {
-  const {chief, outsider, staff} = await unitWithAppointedAssessor(t)
+  const {chief, outsider, staff} = await setUpAssessmentWithAssessor(t)
   const page = (await submitWithTextFile(chief, newReport, report, 'รายงาน.txt')).location ?? ''
   const {actions, files} = await readPageJson(chief, page)
   await resubmitForm(t, chief, `${actions[0].href}/follow-ups/new`, {outcome: 'done', words: 'ยกเลิกคำสั่งแล้ว'})

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {migrate} from '#core'
 import {newId} from '#lib'
-import {releasedDatabase} from '../../support/released.ts'
-import {formatsBefore} from '../../support/released-formats.ts'
+import {openReleasedDatabase} from '../../support/released.ts'
+import {listFormatsBeforeMigration} from '../../support/released-formats.ts'
 
 const departures = [
   {verbs: ['assessor-ended', 'concluded'], hasConcluded: true, staysAuthor: 1},
@@ -11,7 +11,7 @@ const departures = [
 ]
 
 /** For each of `departures`, creates an assessment whose assessor has left, and appends its events to the trail. */
-async function addDepartures(db: Awaited<ReturnType<typeof releasedDatabase>>) {
+async function addDepartures(db: Awaited<ReturnType<typeof openReleasedDatabase>>) {
   const part = await db.selectFrom('assessmentAssessor').selectAll().executeTakeFirstOrThrow()
   const {id: accountId} = await db.selectFrom('account').select('id').executeTakeFirstOrThrow()
   const assessment = await db.selectFrom('qualityAssessment').selectAll().executeTakeFirstOrThrow()
@@ -39,9 +39,9 @@ async function addDepartures(db: Awaited<ReturnType<typeof releasedDatabase>>) {
   }
 }
 
-for (const format of formatsBefore('0181'))
+for (const format of listFormatsBeforeMigration('0181'))
   test(`upgrading from database format ${format} recovers overwritten recommendations, authors and declarations`, async (t) => {
-    const db = await releasedDatabase(t, format)
+    const db = await openReleasedDatabase(t, format)
     const before = await db
       .selectFrom('improvementAction')
       .select(['id', 'assessmentId', 'practice', 'gap', 'state', 'carriedFromId'])

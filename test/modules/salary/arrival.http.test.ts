@@ -3,7 +3,7 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
-import {salaryAmendmentOffice, salaryAmendmentsUrl} from '../../support/late-papers.ts'
+import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {energyOfficeName, readPageModel} from '../../support/salary/salary.ts'
 
@@ -64,7 +64,7 @@ const sum = (amounts: number[]) => amounts.reduce((all, each) => all + each, 0)
 const amount = (text = '') => Number(text.replaceAll(',', '')) || 0
 
 async function play(t: ExecutionContext, given: Case) {
-  const office = await salaryAmendmentOffice(t, {positionLevel: 'ชำนาญการ', salary: 5_825_000})
+  const office = await setUpSalaryAmendmentOffice(t, {positionLevel: 'ชำนาญการ', salary: 5_825_000})
   const {deps, hr, ordered, sick, save, ordersOf} = office
   const [{id}, name] = given.isTop ? [office.top, 'นายเพดาน ใจดี'] : [office.people.เอก, 'นายเอก ทดสอบ']
   /**
@@ -178,7 +178,10 @@ async function play(t: ExecutionContext, given: Case) {
 const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVALS ?? 6)})
 
 for (const given of sample)
-  test.serial(`salary paid plus arrears equals the salary due, in whatever sequence orders and leave are recorded: ${Object.values(given).join(' ')}`, (t) => play(t, given))
+  test.serial(
+    `salary paid plus arrears equals the salary due, in whatever sequence orders and leave are recorded: ${Object.values(given).join(' ')}`,
+    (t) => play(t, given),
+  )
 
 /** Generates moves into and out of the province, recorded in any sequence around the October salary round. */
 const moveCases = fc.record({
@@ -188,7 +191,7 @@ const moveCases = fc.record({
 type MoveCase = typeof moveCases extends fc.Arbitrary<infer Value> ? Value : never
 
 async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
-  const office = await salaryAmendmentOffice(t)
+  const office = await setUpSalaryAmendmentOffice(t)
   const {deps, hr, people, ordered, save} = office
   const [leaver, newcomer] = [people.เอก.id, people.โท.id]
   await ordered(newcomer, 'move-out', '2027-01-01', {otherOffice: 'นครพนม'})

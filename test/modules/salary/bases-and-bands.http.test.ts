@@ -3,15 +3,15 @@ import {rowField} from '#web'
 import {
   energyOfficeName,
   readPageModel,
-  roundsPath,
-  salaryOffice,
+  salaryRoundsTestPath,
+  setUpSalaryRoundOffice,
   submitWithOverrides,
 } from '../../support/salary/salary.ts'
 
 test('a salary base or maximum wage with a missing digit needs confirmation', async (t) => {
-  const {hr} = await salaryOffice(t)
+  const {hr} = await setUpSalaryRoundOffice(t)
   const send = (typed: Record<string, string>) =>
-    submitWithOverrides(hr, `${roundsPath}/tables/new`, {
+    submitWithOverrides(hr, `${salaryRoundsTestPath}/tables/new`, {
       validFrom: '1/10/2569',
       source: 'ตาราง',
       confirmed: 'none',
@@ -27,12 +27,12 @@ test('a salary base or maximum wage with a missing digit needs confirmation', as
 })
 
 test('government employees are rated by the office’s own bands, and no increase is proposed for the lowest rating', async (t) => {
-  const {hr, as, somebody, save, confirmTable, begin} = await salaryOffice(t)
+  const {hr, as, somebody, save, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
   const scores = Object.entries({เก่ง: '92', อ่อน: '50'})
   for (const [firstName] of scores) await somebody(energyOfficeName, {...employee, firstName, surname: 'ทดสอบ'})
   await confirmTable({[rowField('maximum', 'services')]: '20,210'})
-  const asked = await hr.post(`${roundsPath}/new`, {round: '2026-10-01-employees', confirmed: 'none'})
+  const asked = await hr.post(`${salaryRoundsTestPath}/new`, {round: '2026-10-01-employees', confirmed: 'none'})
   t.regex(asked.text, /ดีเด่น 90, ดีมาก 80.*คะแนนตั้งแต่ 0 ขึ้นไป/)
   const {round, pool, row} = await begin('2026-10-01-employees')
   await save(`${round}/conditions`, {postsDeclared: 'yes'})

@@ -2,13 +2,13 @@ import test from 'ava'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {runJobsOrFail} from '../../support/performance/appraisals.ts'
-import {type OrderedRound, orderedRound} from '../../support/salary/ordered-round.ts'
+import {type SalaryRoundWithIssuedOrders, setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
 import {readPageModel} from '../../support/salary/salary.ts'
 
-const eligibility = async ({deps, lineId}: OrderedRound, options?: {full: true}) =>
+const eligibility = async ({deps, lineId}: SalaryRoundWithIssuedOrders, options?: {full: true}) =>
   (await checkAndListRuleResults({deps, subjectId: lineId}, 'civil-service/pay-rise-eligibility', options))[0]
 
-const corrections: Record<string, (office: OrderedRound) => Promise<unknown>> = {
+const corrections: Record<string, (office: SalaryRoundWithIssuedOrders) => Promise<unknown>> = {
   'leave of 40 days': ({correctLeave}) => correctLeave({leaveDays: '40', leaveTimes: '2'}),
   'an absence': ({correctLeave}) => correctLeave({unexcusedDays: '1'}),
   'a shorter service': ({correctLeave}) => correctLeave({daysAway: '90'}),
@@ -30,7 +30,7 @@ const corrections: Record<string, (office: OrderedRound) => Promise<unknown>> = 
 
 for (const [name, correct] of Object.entries(corrections))
   test(`${name} recorded after the salary order makes the increase violate the eligibility rule, in both the next compliance check and the nightly one`, async (t) => {
-    const office = await orderedRound(t)
+    const office = await setUpSalaryRoundWithIssuedOrders(t)
     t.like(await eligibility(office), {outcome: 'met'})
     await correct(office)
     t.like(await eligibility(office), {outcome: 'breached'})
@@ -39,7 +39,7 @@ for (const [name, correct] of Object.entries(corrections))
   })
 
 test('a leave correction that stays within the eligibility limit appears in the compliance result, and the salary order needs no amendment', async (t) => {
-  const office = await orderedRound(t)
+  const office = await setUpSalaryRoundWithIssuedOrders(t)
   for (const leaveDays of ['40', '12.5']) {
     await office.correctLeave({leaveDays, leaveTimes: '2'})
     await runJobsOrFail(t, office.deps)
@@ -51,7 +51,7 @@ test('a leave correction that stays within the eligibility limit appears in the 
 })
 
 test('an HR officer is not offered the amendment of his own increase', async (t) => {
-  const office = await orderedRound(t)
+  const office = await setUpSalaryRoundWithIssuedOrders(t)
   const {hr, as, deps, people, line} = office
   await office.score(['เอก ทดสอบ,50'])
   const path = `/compliance/results/${(await eligibility(office))?.id}`
@@ -61,7 +61,7 @@ test('an HR officer is not offered the amendment of his own increase', async (t)
 })
 
 test('an amendment’s notification letter has its own deadline, and the date of the original letters can still be corrected', async (t) => {
-  const office = await orderedRound(t)
+  const office = await setUpSalaryRoundWithIssuedOrders(t)
   const {deps, hr, round, line, save, issue} = office
   const results = () => checkAndListRuleResults(office, 'civil-service/pay-rise-results-told')
   const states = async () => (await results()).map(({state, dueOn}) => `${state} ${dueOn}`)

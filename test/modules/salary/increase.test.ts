@@ -11,7 +11,7 @@ import {
   proposeRates,
   rateCellKey,
 } from '#modules/salary/pool/pool.ts'
-import {findSalaryBase, shippedBases} from '#modules/salary/table/salary-table.ts'
+import {defaultSalaryBases, findSalaryBase} from '#modules/salary/table/salary-table.ts'
 
 const law: SalaryLaw = {budget: 300, most: 600, step: 1000, hasSpecialPay: true, specialPayCounts: true}
 const satang = (baht: number) => Math.round(baht * 100)
@@ -35,7 +35,7 @@ const worked = [
 
 for (const [type, level, salary, percent, base, calculated, raised, specialPay] of worked)
   test(`at level ${level}, a salary of ${salary} increased by ${percent} % rises by ${raised}, with special pay of ${specialPay}`, (t) => {
-    const pay = findSalaryBase(shippedBases, post(type, level), satang(salary))
+    const pay = findSalaryBase(defaultSalaryBases, post(type, level), satang(salary))
     t.is(pay?.base, satang(base))
     t.like(pay && calculateIncrease({...pay, salary: satang(salary)}, satang(percent), law.step), {
       calculated: satang(calculated),
@@ -58,14 +58,14 @@ test('a government employee’s increase is based on their own wage, is capped a
 })
 
 test('an increase uses the level’s upper calculation base from the threshold salary on, and a base for specific position titles only below its salary limit', (t) => {
-  t.is(findSalaryBase(shippedBases, post('วิชาการ', 'ชำนาญการ'), 2_933_500)?.base, 3_647_000)
-  const levels = shippedBases.levels.map((row) => (row.below ? {...row, titles: 'นายช่าง, เจ้าพนักงานธุรการ'} : row))
+  t.is(findSalaryBase(defaultSalaryBases, post('วิชาการ', 'ชำนาญการ'), 2_933_500)?.base, 3_647_000)
+  const levels = defaultSalaryBases.levels.map((row) => (row.below ? {...row, titles: 'นายช่าง, เจ้าพนักงานธุรการ'} : row))
   const of = (title: string, salary: number) =>
     findSalaryBase({levels, groupMaxima: {}}, post('ทั่วไป', 'อาวุโส', title), satang(salary))?.base
   t.is(of('เจ้าพนักงานธุรการอาวุโส', 41_610), 3_507_000)
   t.is(of('เจ้าพนักงานธุรการอาวุโส', 41_620), 4_497_000)
   t.is(of('สัตวแพทย์', 41_610), 4_497_000)
-  t.is(findSalaryBase(shippedBases, post('ทั่วไป', 'ชำนาญการ'), 2_000_000), null)
+  t.is(findSalaryBase(defaultSalaryBases, post('ทั่วไป', 'ชำนาญการ'), 2_000_000), null)
 })
 
 test('partial months of service are prorated by the number of days in each month', (t) => {
@@ -103,7 +103,7 @@ const grades = [9000, 8000, 7000, 6000].map((from) => ({grade: String(from), fro
 
 const anyLine = fc
   .record({
-    row: fc.constantFrom(...shippedBases.levels.filter(({below}) => below === null)),
+    row: fc.constantFrom(...defaultSalaryBases.levels.filter(({below}) => below === null)),
     belowCeiling: fc.oneof(fc.nat(300), fc.nat(2500)),
     grade: fc.constantFrom(...grades.map(({grade}) => grade)),
     verdict: fc.constantFrom('eligible' as const, 'eligible' as const, 'eligible' as const, 'not-eligible' as const),
@@ -111,7 +111,7 @@ const anyLine = fc
   })
   .map(({row, belowCeiling, ...own}) => {
     const salary = row.ceiling - belowCeiling * 1000
-    const pay = findSalaryBase(shippedBases, post(row.type, row.level), salary)
+    const pay = findSalaryBase(defaultSalaryBases, post(row.type, row.level), salary)
     return lineOf({...own, ...pay, salary, payroll: salary, positionType: row.type})
   })
 

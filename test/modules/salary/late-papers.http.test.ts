@@ -1,17 +1,22 @@
 import test from 'ava'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {salaryAmendmentOffice, salaryAmendmentsUrl} from '../../support/late-papers.ts'
+import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {quick} from '../../support/marks.ts'
 import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
-import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {
+  energyOfficeName,
+  readPageModel,
+  setUpSalaryRoundOffice,
+  submitWithOverrides,
+} from '../../support/salary/salary.ts'
 
 const approve = {outcome: 'approve', version: '1'}
 
 test('changed source data blocks submitting, signing and issuing a round’s order, until one button updates the order', async (t) => {
   const {hr, governor, people, draft, ordered, sick, takeOver, ordersOf, save, text, salaryOf, deps} =
-    await salaryAmendmentOffice(t)
+    await setUpSalaryAmendmentOffice(t)
   const {round, order, ofTreasury} = await draft('04')
   await sick(people.ตรี.id, '11/1/2570', '12/1/2570')
   t.is((await readPageModel(hr, order)).differences, null, 'two days change nothing that is printed')
@@ -43,7 +48,7 @@ test('changed source data blocks submitting, signing and issuing a round’s ord
 quick(test)(
   'an order signed on paper is applied as signed, and a task asks for its amendment with arrears by month',
   async (t) => {
-    const office = await salaryAmendmentOffice(t)
+    const office = await setUpSalaryAmendmentOffice(t)
     const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
     const {round, order, row} = await draft('04')
     const request = await save(`${order}/proposal`)
@@ -71,7 +76,7 @@ quick(test)(
 )
 
 test('a manually drafted order whose source salary changed after signing needs confirmation to issue, and prints the signed salary', async (t) => {
-  const {hr, governor, people, ordered, save, text} = await salaryAmendmentOffice(t)
+  const {hr, governor, people, ordered, save, text} = await setUpSalaryAmendmentOffice(t)
   const head = {kind: 'salary', subject: 'ปรับเงินเดือน', effectiveOn: '1/6/2570'}
   const order = (await postAcceptedForm(t, hr, '/personnel/orders', head)).replace(/\?.*/, '')
   for (const {id} of [people.เอก, people.โท])
@@ -88,7 +93,7 @@ test('a manually drafted order whose source salary changed after signing needs c
 })
 
 test('a grievance upheld after October amends the April and October salary rounds in one approval request, and needs a funding source if it exceeds the budget', async (t) => {
-  const {hr, official, draft, issue, save, text, salaryOf, takeOver, ordered} = await salaryAmendmentOffice(t)
+  const {hr, official, draft, issue, save, text, salaryOf, takeOver, ordered} = await setUpSalaryAmendmentOffice(t)
   const april = await draft('04')
   await issue(april.order)
   await issue((await draft('10')).order)
@@ -110,7 +115,7 @@ test('a grievance upheld after October amends the April and October salary round
 })
 
 test('each department gets its own salary order and payment list with totals, and one short memorandum submits all the orders', async (t) => {
-  const {deps, hr, draft, save, text, signOnPaper, payerList, as} = await salaryAmendmentOffice(t)
+  const {deps, hr, draft, save, text, signOnPaper, payerList, as} = await setUpSalaryAmendmentOffice(t)
   const {round, order, ofTreasury, row} = await draft('04')
   const chief = await as({roles: ['deputy-governor']})
   const request = await save(`${order}/proposal`)
@@ -134,7 +139,7 @@ test('each department gets its own salary order and payment list with totals, an
 
 test('a special pay order cites the salary increase order and cannot be issued before it, covers one half-year, and gets its own amending order', async (t) => {
   const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} =
-    await salaryAmendmentOffice(t)
+    await setUpSalaryAmendmentOffice(t)
   const {round, order, special, row} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เพดาน/.test(each.ชื่อและนามสกุล))
   await signOnPaper(await save(`${order}/proposal`))
@@ -153,7 +158,7 @@ test('a special pay order cites the salary increase order and cannot be issued b
 })
 
 test('issuing a round’s order before the previous round is issued needs confirmation', async (t) => {
-  const {hr, draft, save, signOnPaper, issue, takeOver} = await salaryAmendmentOffice(t)
+  const {hr, draft, save, signOnPaper, issue, takeOver} = await setUpSalaryAmendmentOffice(t)
   const april = await draft('04')
   const {order} = await draft('10')
   await signOnPaper(await save(`${order}/proposal`))
@@ -165,7 +170,7 @@ test('issuing a round’s order before the previous round is issued needs confir
 })
 
 test('a promotion entered after a transfer with a later date sets the official’s level both before and after the transfer, until the promotion is cancelled', async (t) => {
-  const {deps, hr, id, people, ordered} = await salaryAmendmentOffice(t)
+  const {deps, hr, id, people, ordered} = await setUpSalaryAmendmentOffice(t)
   const {id: officialId} = people.เอก
   const file = () => deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirst()
   await ordered(officialId, 'relocate', '1/6/2570', {toUnitId: id(treasury), toSalary: '29000'})
@@ -181,7 +186,7 @@ test('a promotion entered after a transfer with a later date sets the official�
 })
 
 test('an increase issued late does not override the salary of a promotion that was cancelled and reissued', async (t) => {
-  const {people, ordered, cancel, draft, issue, salaryOf} = await salaryAmendmentOffice(t)
+  const {people, ordered, cancel, draft, issue, salaryOf} = await setUpSalaryAmendmentOffice(t)
   const promotion = {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '32000'}
   await cancel(await ordered(people.เอก.id, 'promote', '1/5/2570', promotion))
   await ordered(people.เอก.id, 'promote', '1/6/2570', promotion)
@@ -190,7 +195,7 @@ test('an increase issued late does not override the salary of a promotion that w
 })
 
 test('a backdated salary can be inserted before later salaries, but cannot replace one that an order set', async (t) => {
-  const {deps, hr, people, draft, issue, salaryOf} = await salaryAmendmentOffice(t)
+  const {deps, hr, people, draft, issue, salaryOf} = await setUpSalaryAmendmentOffice(t)
   await issue((await draft('04')).order)
   await issue((await draft('10')).order)
   const path = `/personnel/officials/${people.เอก.id}/correction`
@@ -207,7 +212,7 @@ test('a backdated salary can be inserted before later salaries, but cannot repla
 })
 
 test('a draft salary order from an older release, which stored no snapshot of its figures, prints the amounts that it applies and detects changed source data', async (t) => {
-  const {deps, hr, people, draft, ordered, text, takeOver, issue, salaryOf} = await salaryAmendmentOffice(t)
+  const {deps, hr, people, draft, ordered, text, takeOver, issue, salaryOf} = await setUpSalaryAmendmentOffice(t)
   const {order, ofTreasury} = await draft('04')
   await deps.db.updateTable('personnelOrder').set({terms: null}).execute()
   await deps.db.updateTable('personnelOrderLine').set({eve: null}).execute()
@@ -221,7 +226,7 @@ test('a draft salary order from an older release, which stored no snapshot of it
 })
 
 test('a promotion recorded late that quotes the pre-increase salary is amended without arrears', async (t) => {
-  const {hr, people, draft, issue, ordered, amend, salaryOf} = await salaryAmendmentOffice(t)
+  const {hr, people, draft, issue, ordered, amend, salaryOf} = await setUpSalaryAmendmentOffice(t)
   await issue((await draft('04')).order)
   await ordered(people.เอก.id, 'promote', '1/4/2570', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '28000'})
   const what = ['แก้อัตราตั้งแต่ 1 เม.ย. 2570 จาก 28,000 เป็น 28,490 บาท']
@@ -231,7 +236,7 @@ test('a promotion recorded late that quotes the pre-increase salary is amended w
 })
 
 test('the payer list states each amount once, counts arrears through the order’s month, and notes officials who have left', async (t) => {
-  const {deps, people, draft, issue, ordered, amend, save, payerList} = await salaryAmendmentOffice(t)
+  const {deps, people, draft, issue, ordered, amend, save, payerList} = await setUpSalaryAmendmentOffice(t)
   const {round, order} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เอก/.test(each.ชื่อและนามสกุล))
   await issue(order)
@@ -250,7 +255,7 @@ test('the payer list states each amount once, counts arrears through the order�
 })
 
 test('the arrears of an official who has since retired include their last day of service', async (t) => {
-  const {deps, hr, people, draft, issue, ordered} = await salaryAmendmentOffice(t)
+  const {deps, hr, people, draft, issue, ordered} = await setUpSalaryAmendmentOffice(t)
   await deps.db.updateTable('official').set({retiresOn: '2027-10-01'}).where('id', '=', people.เอก.id).execute()
   await issue((await draft('04')).order)
   await issue((await draft('10')).order)
@@ -259,7 +264,7 @@ test('the arrears of an official who has since retired include their last day of
 })
 
 test('an official omitted from an issued round gets the same percentage as their peers, in a separate order', async (t) => {
-  const {hr, answered, settle, issue, somebody, score, save, salaryOf} = await salaryOffice(t)
+  const {hr, answered, settle, issue, somebody, score, save, salaryOf} = await setUpSalaryRoundOffice(t)
   const {round} = await answered()
   await issue((await settle(round))[0] ?? '')
   const {id} = await somebody(treasury, {firstName: 'ตกหล่น'})

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {salaryAmendmentOffice} from '../../support/late-papers.ts'
+import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('the signer of salary letters is warned of a result that must be amended', async (t) => {
-  const {deps, hr, draft, save, signOnPaper} = await salaryAmendmentOffice(t)
+  const {deps, hr, draft, save, signOnPaper} = await setUpSalaryAmendmentOffice(t)
   const {order, special} = await draft('04')
   await signOnPaper(await save(`${order}/proposal`))
   for (const path of [order, special]) await save(`${path}/issue`, {together: ''})

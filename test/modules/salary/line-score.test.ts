@@ -2,8 +2,8 @@ import test from 'ava'
 import {
   listAnswersAboveRecord,
   meanScore,
+  mergeSalaryEligibilityData,
   type RecordedLineFacts,
-  resolveLineFacts,
   type SalaryLineAnswers,
 } from '#modules/salary/line/line.ts'
 import type {SalaryRoundTable} from '#modules/salary/tables.ts'
@@ -16,7 +16,10 @@ const round = {
 } as SalaryRoundTable
 
 const standing = (recorded: Partial<RecordedLineFacts>, answers: SalaryLineAnswers) =>
-  resolveLineFacts({recorded: JSON.stringify({score: null, ...recorded}), answers: JSON.stringify(answers)}, round)
+  mergeSalaryEligibilityData(
+    {recorded: JSON.stringify({score: null, ...recorded}), answers: JSON.stringify(answers)},
+    round,
+  )
 
 test('the mean of two half-years is rounded down, so that rounding never reaches a higher grade', (t) => {
   t.like(standing({}, {firstScore: 9499, score: 9500}), {score: 9499, grade: 'good', halfYearsScored: 2})

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {salaryAmendmentOffice, salaryAmendmentsUrl} from '../../support/late-papers.ts'
-import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
+import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
+import {openTestAppraisalRound, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
 import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
-import {energyOfficeName, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
+import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 
 const move = async (hr: Client, {id}: {id: string}, statusSince: string, status = 'รับราชการที่อื่น') =>
   (await postOfficialCorrection(hr, id, {status, statusManner: 'change', statusSince})).status
 
 test('an official who moves out on the increase date still gets the increase, and the payer list notes the move', async (t) => {
-  const {people, ordered, draft, issue, payerList} = await salaryAmendmentOffice(t)
+  const {people, ordered, draft, issue, payerList} = await setUpSalaryAmendmentOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/4/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
   const {round, order} = await draft('04')
   await issue(order)
@@ -22,7 +22,7 @@ test('an official who moves out on the increase date still gets the increase, an
 })
 
 test('for a transferred official, the payroll date decides which budget pool applies, months served elsewhere count towards eligibility, and leave taken elsewhere is unknown', async (t) => {
-  const {hr, deps, people, answered} = await salaryOffice(t)
+  const {hr, deps, people, answered} = await setUpSalaryRoundOffice(t)
   await move(hr, people.เอก, '1/3/2570')
   await move(hr, people.โท, '1/10/2568')
   await move(hr, people.โท, '1/2/2570', 'ปฏิบัติราชการ')
@@ -34,10 +34,10 @@ test('for a transferred official, the payroll date decides which budget pool app
 })
 
 test('appraisal forms created after a move include officials who served in the province in the round’s last month', async (t) => {
-  const office = await appraisalOffice(t, {today: '2027-04-05'})
+  const office = await setUpAppraisalOffice(t, {today: '2027-04-05'})
   const {hr, deps, official, colleague} = office
   t.deepEqual([await move(hr, official, '1/4/2570'), await move(hr, colleague, '1/3/2570')], [303, 303])
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const forms = deps.db
     .selectFrom('appraisal')
     .select('officialId')
@@ -46,7 +46,7 @@ test('appraisal forms created after a move include officials who served in the p
 })
 
 test('when a move out of the province is entered after the salary round, the amending order describes a move and not an end of service', async (t) => {
-  const {people, ordered, draft, issue, amend, text, salaryOf} = await salaryAmendmentOffice(t)
+  const {people, ordered, draft, issue, amend, text, salaryOf} = await setUpSalaryAmendmentOffice(t)
   await issue((await draft('10')).order)
   await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
   const pages = [await text(salaryAmendmentsUrl), await text(`${await amend()}/print`)]
@@ -58,7 +58,7 @@ test('when a move out of the province is entered after the salary round, the ame
 })
 
 test('the Today page links to the form that submits a salary round’s orders, and to the next form once the orders are issued', async (t) => {
-  const {hr, draft, issue} = await salaryAmendmentOffice(t)
+  const {hr, draft, issue} = await setUpSalaryAmendmentOffice(t)
   const {order} = await draft('10')
   t.regex((await hr.get('/')).text, /href="\/personnel\/orders\/\w+\/proposal"/)
   await issue(order)
@@ -66,7 +66,7 @@ test('the Today page links to the form that submits a salary round’s orders, a
 })
 
 test('a newcomer recorded after the salary round creates a task on the Today page until the move is cancelled', async (t) => {
-  const {hr, id, people, ordered, cancel, draft, issue, text} = await salaryAmendmentOffice(t)
+  const {hr, id, people, ordered, cancel, draft, issue, text} = await setUpSalaryAmendmentOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
   await issue((await draft('10')).order)
   const move = await ordered(people.เอก.id, 'move-in', '16/8/2570', {
@@ -81,7 +81,7 @@ test('a newcomer recorded after the salary round creates a task on the Today pag
 })
 
 test('a resignation effective on 1 April excludes the official from the increase even before that date', async (t) => {
-  const {hr, people, confirmTable, begin, save} = await salaryOffice(t, '2027-03-20')
+  const {hr, people, confirmTable, begin, save} = await setUpSalaryRoundOffice(t, '2027-03-20')
   async function resign({id}: {id: string}, effectiveOn: string, number: string) {
     const head = {...recordedOrderInput, kind: 'resign', effectiveOn, number}
     const order = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
@@ -101,7 +101,7 @@ test('a resignation effective on 1 April excludes the official from the increase
  * and โท as moved in.
  */
 async function lateMoves(t: ExecutionContext) {
-  const office = await salaryAmendmentOffice(t)
+  const office = await setUpSalaryAmendmentOffice(t)
   const {id, people, ordered, save} = office
   await ordered(people.โท.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
   const {round, pool, order} = await office.draft('10')

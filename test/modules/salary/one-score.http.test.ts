@@ -12,11 +12,16 @@ import {
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {orderedRound} from '../../support/salary/ordered-round.ts'
-import {readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
+import {
+  readPageModel,
+  salaryRoundsTestPath,
+  setUpSalaryRoundOffice,
+  submitWithOverrides,
+} from '../../support/salary/salary.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
-type Office = Awaited<ReturnType<typeof salaryOffice>>
+type Office = Awaited<ReturnType<typeof setUpSalaryRoundOffice>>
 
 const others = ['เอก', 'โท', 'ตรี', 'จัตวา', 'เบญจ'].map((name) => `${name} ทดสอบ,75`)
 const everybody = ['วีระ ขยันยิ่ง,91', 'มานะ อดทน,85', ...others]
@@ -35,7 +40,7 @@ async function entryOf({hr}: Office, officialId: string) {
 
 /** Sets up a round in which everyone has an appraisal form, and the officials วีระ and มานะ have agreed indicators. */
 async function begunForms(t: ExecutionContext) {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {deps, hr, head, official, colleague, path} = office
   await postAcceptedForm(t, hr, `${path}/forms`)
   await runJobsOrFail(t, deps)
@@ -84,7 +89,7 @@ test('the announcement of salary increase percentages does not name the official
 
 for (const place of ['appraisal', 'salary'] as const)
   test(`imported scores are hidden until the screening committee’s review is recorded, and recording it only in the ${place} round is enough`, async (t) => {
-    const office = await salaryOffice(t)
+    const office = await setUpSalaryRoundOffice(t)
     const {deps, hr, people, path, save} = office
     await office.confirmTable()
     const {round, row} = await office.begin()
@@ -113,7 +118,7 @@ for (const place of ['appraisal', 'salary'] as const)
   })
 
 test('a score that is corrected in the personnel file changes the result and asks for an amendment', async (t) => {
-  const office = await orderedRound(t)
+  const office = await setUpSalaryRoundWithIssuedOrders(t)
   const {deps, hr, people, save} = office
   const correction = `${(await entryOf(office, people.เอก.id)).path}/correction`
   const wrong = {appraisalScore: '75', appraisalGrade: 'ดีมาก', validFrom: '30/3/2570', reason: 'พิมพ์ผิด'}
@@ -149,12 +154,12 @@ test('a result scored on screen can be corrected in the personnel file, but only
 })
 
 test('a salary round can be completed by submitting nine forms', async (t) => {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {hr, path, save} = office
   await office.confirmTable()
   await office.stateLeaveComplete()
   const statements = {postsDeclared: 'yes', conductDeclared: 'yes'}
-  const round = await save(`${roundsPath}/new`, {round: '2027-04-01-officials', ...statements})
+  const round = await save(`${salaryRoundsTestPath}/new`, {round: '2027-04-01-officials', ...statements})
   await (await uploadAndPreview(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', ...everybody])).confirm()
   await save(`${round}/proposal`)
   t.is((await submitWithOverrides(hr, `${round}/orders`, {screening: 'เห็นชอบ'})).status, 422)
@@ -176,7 +181,7 @@ test('a salary round can be completed by submitting nine forms', async (t) => {
 })
 
 test('after salary orders are issued, the announcement, the letters and the dispatch to the paying office can be recorded on different days', async (t) => {
-  const {hr, round, save} = await orderedRound(t)
+  const {hr, round, save} = await setUpSalaryRoundWithIssuedOrders(t)
   await save(`${round}/notification`, {publishedOn: '20/5/2570'})
   t.deepEqual(Object.keys((await readPageModel(hr, `${round}/notification`)).form.fields), [
     'letterSentOn',

@@ -6,7 +6,7 @@ import {downloadBytes} from '../../support/formats/pdf.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {screeningCommittee} from '../../support/integrity/screening.ts'
+import {setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
 import {quick} from '../../support/marks.ts'
 import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
@@ -15,8 +15,8 @@ import {
   energyOfficeName,
   ratesWithinBudget,
   readPageModel,
-  roundsPath,
-  salaryOffice,
+  salaryRoundsTestPath,
+  setUpSalaryRoundOffice,
   submitWithOverrides,
 } from '../../support/salary/salary.ts'
 import {createApiClient} from '../../support/services/tokens.ts'
@@ -25,7 +25,7 @@ const rowsAt = async (client: Client, path: string) =>
   (await parseSheet(await downloadBytes(client, path))).rows.map(({cells}) => cells)
 
 async function settled(t: ExecutionContext) {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const begun = await office.answered()
   await office.save(begun.pool, ratesWithinBudget)
   const [ofTreasury = '', order = ''] = await office.settle(begun.round)
@@ -96,7 +96,7 @@ quick(test)(
 quick(test)(
   'officials cannot see each other’s results, a unit head sees no amounts, and HR staff cannot edit their own increase',
   async (t) => {
-    const office = await salaryOffice(t)
+    const office = await setUpSalaryRoundOffice(t)
     const {hr, id, as, people, governor, clerk, admin, save, settle, issue} = office
     const officialId = await insertTestOfficial(office.deps, id(energyOfficeName), {firstName: 'บุคคล'})
     const officer = await as({roles: ['hr-officer'], officialId})
@@ -120,7 +120,7 @@ quick(test)(
       for (const path of paths) t.is((await other.get(path)).status, 404, path)
     t.is((await people.เอก.client.get(round)).status, 404)
     t.is((await people.เอก.client.get(`${mine.href}/amendment`)).status, 403)
-    t.is((await head.get(roundsPath)).status, 404)
+    t.is((await head.get(salaryRoundsTestPath)).status, 404)
     for (const path of [order, `${order}/print`, `/personnel/officials/${people.เอก.id}`]) {
       t.regex((await hr.get(path)).text, /28,860/, path)
       t.notRegex((await deputy.get(path)).text, /28,860|854\.35|ดีเด่น|ต่ำกว่าเกณฑ์/, path)
@@ -220,7 +220,7 @@ test('a score corrected after the order leads to an amending order for that offi
 })
 
 test('special pay is granted by a separate order, and an official who left after the increase date gets the increase', async (t) => {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {deps, hr, people, save, settle, issue, salaryOf} = office
   const top = await office.somebody(energyOfficeName, {
     firstName: 'เพดาน',
@@ -261,7 +261,7 @@ test('special pay is granted by a separate order, and an official who left after
 })
 
 test('an official who retires on 30 September gets the increase on that date by a separate order, without special pay', async (t) => {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {hr, save, settle, issue, salaryOf} = office
   const file = {firstName: 'อาวุธ', birthDate: '1966-05-01', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}
   const {id} = await office.somebody(energyOfficeName, file)
@@ -284,10 +284,10 @@ test('an official who retires on 30 September gets the increase on that date by 
 })
 
 test('a screening committee can read a salary round only from its assignment to the round until the orders are drafted', async (t) => {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {hr, save, settle} = office
   const {round, pool, row} = await office.answered()
-  const {committeeId, member} = await screeningCommittee(t, office)
+  const {committeeId, member} = await setUpAppraisalScreeningCommittee(t, office)
   const paths = [round, pool, (await row('เอก')).href]
   const statuses = async () => Promise.all(paths.map(async (path) => (await member.get(path)).status))
   t.deepEqual(await statuses(), [404, 404, 404])
@@ -327,7 +327,7 @@ test('rule parameters changed later, including whether special pay counts in the
 })
 
 test('a round returns to the screening step when amounts change after the committee’s opinion', async (t) => {
-  const {hr, save, score, answered} = await salaryOffice(t)
+  const {hr, save, score, answered} = await setUpSalaryRoundOffice(t)
   const {round, pool} = await answered()
   const screen = () => save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
   const next = async () => (await readPageModel(hr, round)).next

@@ -3,12 +3,12 @@ import test from 'ava'
 import fc from 'fast-check'
 import {
   arrearsCutoffDate,
-  buildPayPlan,
+  buildSalaryTimeline,
   calculateEarlierArrears,
+  createPayChangeLookup,
   findNextSalary,
   findRowValidOn,
   type PayRow,
-  payChangeByOrderLine,
   prorateByMonth,
 } from '#modules/salary/order/pay-plan.ts'
 
@@ -26,7 +26,7 @@ const promotion = {action: 'promote'}
 const cancelledPromotion = (step: number) => ({...promotion, supersededAt: instant(step)})
 
 /** Plans an increase from 20,000 to 20,600 on 1 April. */
-const planWith = (...rows: PayRow[]) => buildPayPlan([start, ...rows], 'april', april, 20_600)
+const planWith = (...rows: PayRow[]) => buildSalaryTimeline([start, ...rows], 'april', april, 20_600)
 const firstStep = {validFrom: april, filed: 20_000, paid: 20_000, due: 20_600, other: null}
 
 test('a salary is in force from its start date, and the last recorded row of a date wins', (t) => {
@@ -92,8 +92,8 @@ test('a pay plan ends at the next salary round’s increase, and not at a later 
 
 test('a retiring official’s increase of 30 September is recorded but never paid', (t) => {
   const rows = [start, row(2, '2027-09-30', 20_400, ofRound('october'))]
-  t.like(buildPayPlan(rows, 'october', '2027-09-30', 20_600).steps[0], {filed: 20_400, paid: 20_000})
-  t.is(payChangeByOrderLine(rows, '2')('2027-09-30'), 0)
+  t.like(buildSalaryTimeline(rows, 'october', '2027-09-30', 20_600).steps[0], {filed: 20_400, paid: 20_000})
+  t.is(createPayChangeLookup(rows, '2')('2027-09-30'), 0)
   t.is(findNextSalary(rows, april, 20_000), undefined)
 })
 
@@ -201,8 +201,8 @@ test('the pay difference from applying or cancelling an order lasts until the ne
     row(3, '2027-06-01', 25_000, promotion),
   ]
   const days = ['2027-03-31', april, '2027-06-01']
-  t.deepEqual(days.map(payChangeByOrderLine(rows, '2')), [0, 600, 600])
-  t.deepEqual(days.map(payChangeByOrderLine(rows, '2', true)), [0, 600, 0])
+  t.deepEqual(days.map(createPayChangeLookup(rows, '2')), [0, 600, 600])
+  t.deepEqual(days.map(createPayChangeLookup(rows, '2', true)), [0, 600, 0])
 })
 
 test('an order that replaces a cancelled increase creates arrears for the full increase, including later salaries that it restates', (t) => {
@@ -213,14 +213,14 @@ test('an order that replaces a cancelled increase creates arrears for the full i
     row(3, '2027-05-01', 20_100, promotion),
     row(6, '2027-05-01', 20_600, {...ofRound('april'), lineId: '5'}),
   ]
-  t.deepEqual([april, '2027-05-01'].map(payChangeByOrderLine(rows, '5')), [600, 500])
+  t.deepEqual([april, '2027-05-01'].map(createPayChangeLookup(rows, '5')), [600, 500])
 })
 
 test('the pay differences from an increase and all its amendments add up to the final salary minus the original salary', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(1200), {minLength: 1, maxLength: 8}), (increases) => {
       const orders = increases.map((increase, at) => row(at + 2, april, 20_000 + increase, ofRound('april')))
-      const total = orders.reduce((sum, {id}) => sum + payChangeByOrderLine([start, ...orders], id)(april), 0)
+      const total = orders.reduce((sum, {id}) => sum + createPayChangeLookup([start, ...orders], id)(april), 0)
       t.is(total, increases.at(-1)!)
     }),
     {seed: 2570},

@@ -1,10 +1,10 @@
 // Tests that a paying office that pays exactly what its lists state has paid what is due. The arrears cover eight
 // months, April to November.
 import test, {type ExecutionContext} from 'ava'
-import {salaryAmendmentOffice} from '../../support/late-papers.ts'
+import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 
 async function april(t: ExecutionContext, name = 'เอก') {
-  const office = await salaryAmendmentOffice(t)
+  const office = await setUpSalaryAmendmentOffice(t)
   const drafted = await office.draft('04')
   const {round} = drafted
   await office.issue(drafted.order)

@@ -1,6 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {
+  energyOfficeName,
+  readPageModel,
+  setUpSalaryRoundOffice,
+  submitWithOverrides,
+} from '../../support/salary/salary.ts'
 
 /**
  * Sets up a salary budget pool and has the system propose its increase percentages. The pool has the five example
@@ -8,7 +13,7 @@ import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from
  * if `failed` is true, and otherwise no score.
  */
 async function proposedWith(t: ExecutionContext, salaries: number[], failed: boolean) {
-  const {deps, id, hr, answered, score, save} = await salaryOffice(t)
+  const {deps, id, hr, answered, score, save} = await setUpSalaryRoundOffice(t)
   const {round, pool} = await answered(async () => {
     for (const [at, salary] of salaries.entries()) {
       const firstName = `สม${'กขคงจฉ'[at]}`

@@ -1,13 +1,16 @@
 import test from 'ava'
 import {wordingPath} from '#services/documents'
-import {salaryAmendmentOffice} from '../../support/late-papers.ts'
-import {printedText, reword} from '../../support/services/wording.ts'
+import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
+import {printedText, submitEditedWording} from '../../support/services/wording.ts'
 
 test('a redrafted salary order keeps the edited wording of the order and its memorandum', async (t) => {
-  const {hr, people, draft, ordered, takeOver, ordersOf, save} = await salaryAmendmentOffice(t)
+  const {hr, people, draft, ordered, takeOver, ordersOf, save} = await setUpSalaryAmendmentOffice(t)
   const {round, order, ofTreasury} = await draft('04')
   for (const [name, sentence] of Object.entries({order: 'ข้อความของเรา', 'personnel-order-request': 'ความเห็นของเรา'}))
-    t.is((await reword(hr, wordingPath(name, order.slice(-26)), (text) => `${text}\n${sentence}`)).status, 303)
+    t.is(
+      (await submitEditedWording(hr, wordingPath(name, order.slice(-26)), (text) => `${text}\n${sentence}`)).status,
+      303,
+    )
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
   await takeOver(order)
   const [, redrafted = ''] = await ordersOf(round)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {verifyTrail} from '#services/seals'
 import {extractErrorText} from '../../support/committee/meetings.ts'
-import {recordedColumns} from '../../support/compliance/rule-subjects.ts'
+import {testRecordedByColumns} from '../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {moveOfficialToUnit, runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
@@ -12,15 +12,15 @@ import {
   energyOfficeName,
   ratesWithinBudget,
   readPageModel,
-  roundsPath,
-  salaryOffice,
+  salaryRoundsTestPath,
+  setUpSalaryRoundOffice,
   submitWithOverrides,
 } from '../../support/salary/salary.ts'
 
 test('a salary round cannot start until HR has confirmed a salary table in force, and cannot start twice', async (t) => {
-  const {hr, confirmTable, begin} = await salaryOffice(t)
-  const tables = `${roundsPath}/tables/new`
-  t.true((await hr.get(`${roundsPath}/new`)).location?.startsWith(tables))
+  const {hr, confirmTable, begin} = await setUpSalaryRoundOffice(t)
+  const tables = `${salaryRoundsTestPath}/tables/new`
+  t.true((await hr.get(`${salaryRoundsTestPath}/new`)).location?.startsWith(tables))
   const swapped = await submitWithOverrides(hr, tables, {
     validFrom: '1/5/2570',
     'lowerBase-0': '18,110',
@@ -31,7 +31,7 @@ test('a salary round cannot start until HR has confirmed a salary table in force
     t.true(swapped.text.includes(words), words)
   await confirmTable({validFrom: '1/5/2570'})
   t.is((await submitWithOverrides(hr, tables, {validFrom: '1/5/2570', source: 'ซ้ำ'})).status, 422)
-  const start = (round: string) => hr.post(`${roundsPath}/new`, {round})
+  const start = (round: string) => hr.post(`${salaryRoundsTestPath}/new`, {round})
   t.is((await start('2027-04-01-officials')).status, 409)
   await confirmTable()
   const {round} = await begin()
@@ -43,7 +43,7 @@ test('a salary round cannot start until HR has confirmed a salary table in force
 })
 
 test('a salary round asks for missing data before orders can be drafted, and marks agency heads as getting their increase elsewhere', async (t) => {
-  const {hr, save, confirmTable, begin} = await salaryOffice(t)
+  const {hr, save, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await confirmTable()
   const {round, row} = await begin()
   const page = await readPageModel(hr, round)
@@ -67,11 +67,11 @@ test('a salary round asks for missing data before orders can be drafted, and mar
 })
 
 test('service, leave, lateness, penalties and the score decide who is eligible', async (t) => {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {deps, save} = office
   const halfYearFrom = '2026-10-01'
   const punished = (officialId: string, penalty: string) => {
-    const {recordedAt, recordedByName} = recordedColumns
+    const {recordedAt, recordedByName} = testRecordedByColumns
     const entry = {
       id: newId(),
       entryId: newId(),
@@ -89,7 +89,7 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
   const total = (officialId: string, figures: object) =>
     deps.db
       .insertInto('officialLeaveTotal')
-      .values({id: newId(), officialId, halfYearFrom, ...figures, ...recordedColumns, version: 1} as never)
+      .values({id: newId(), officialId, halfYearFrom, ...figures, ...testRecordedByColumns, version: 1} as never)
       .execute()
   const cases: [why: string, file: object, records?: (id: string) => Promise<unknown>][] = [
     ['วันลาเกินเกณฑ์', {}, (id) => total(id, {leaveHalves: 48})],
@@ -133,7 +133,7 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
 })
 
 test('percentages can be previewed without saving, and exceeding the budget by 9.80 baht is rejected', async (t) => {
-  const {hr, save, answered} = await salaryOffice(t)
+  const {hr, save, answered} = await setUpSalaryRoundOffice(t)
   const {pool, row} = await answered()
   const tried = (typed: object) =>
     readPageModel(hr, `${pool}?${new URLSearchParams({try: 'yes', ...ratesWithinBudget, ...typed})}`)
@@ -164,7 +164,7 @@ test('percentages can be previewed without saving, and exceeding the budget by 9
 })
 
 test('when two officers edit one pool, the second gets a conflict, even after a preview', async (t) => {
-  const {hr, as, save, answered} = await salaryOffice(t)
+  const {hr, as, save, answered} = await setUpSalaryRoundOffice(t)
   const {pool} = await answered()
   const second = await as({roles: ['hr-officer']})
   const began = prefilledValues((await readPageModel(second, pool)).form)
@@ -177,7 +177,7 @@ test('when two officers edit one pool, the second gets a conflict, even after a 
 })
 
 test('a score correction and a transfer during a salary round block its orders until HR applies them, which keeps the chosen percentages', async (t) => {
-  const {deps, hr, id, people, save, score, answered} = await salaryOffice(t)
+  const {deps, hr, id, people, save, score, answered} = await setUpSalaryRoundOffice(t)
   const {round, pool, row} = await answered()
   await save(pool, ratesWithinBudget)
   await save(`${round}/proposal`)
@@ -201,7 +201,7 @@ test('a score correction and a transfer during a salary round block its orders u
 })
 
 test('government employees get one increase a year, based on both half-year scores and capped at their pay group’s maximum', async (t) => {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {hr, deps, save, confirmTable, begin, settle, issue, salaryOf} = office
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
   const {id} = await office.somebody(energyOfficeName, {...employee, firstName: 'สัญญา'})
@@ -234,7 +234,7 @@ test('government employees get one increase a year, based on both half-year scor
 })
 
 test('when an official’s duplicate files are merged during a salary round, the official is listed once and the payroll total includes the salary once', async (t) => {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {hr, people, save, answered} = office
   let twin = ''
   const {pool} = await answered(async () => {
@@ -250,10 +250,10 @@ test('when an official’s duplicate files are merged during a salary round, the
 })
 
 test('HR can correct the source citation of a salary table', async (t) => {
-  const {deps, hr, confirmTable} = await salaryOffice(t)
+  const {deps, hr, confirmTable} = await setUpSalaryRoundOffice(t)
   await confirmTable()
   const table = () => deps.db.selectFrom('salaryTable').select(['id', 'source']).executeTakeFirstOrThrow()
   const {id} = await table()
-  t.is((await submitWithOverrides(hr, `${roundsPath}/tables/${id}`, {source: 'หนังสือเวียน ว 9'})).status, 303)
+  t.is((await submitWithOverrides(hr, `${salaryRoundsTestPath}/tables/${id}`, {source: 'หนังสือเวียน ว 9'})).status, 303)
   t.deepEqual(await table(), {id, source: 'หนังสือเวียน ว 9'})
 })

@@ -9,14 +9,14 @@ import {
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {energyOfficeName, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
+import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const upload = (client: Client, round: string, ...rows: string[]) =>
   client.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from(rows.join('\n'))})
 
 test('scores can be imported without an appraisal round, except for the uploader’s own score', async (t) => {
-  const {hr, as, deps, id, people, confirmTable, begin} = await salaryOffice(t)
+  const {hr, as, deps, id, people, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   const officialId = await insertTestOfficial(deps, id(energyOfficeName), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
   await confirmTable()
   const {round, row} = await begin('2026-10-01-officials')
@@ -31,7 +31,7 @@ test('scores can be imported without an appraisal round, except for the uploader
 })
 
 test('a workbook with wrong rows records no score and names each row', async (t) => {
-  const {hr, confirmTable, begin} = await salaryOffice(t)
+  const {hr, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await confirmTable()
   const {round, row} = await begin()
   const wrong = [
@@ -46,14 +46,14 @@ test('a workbook with wrong rows records no score and names each row', async (t)
 })
 
 test('scores cannot be imported once the orders are drafted', async (t) => {
-  const {hr, answered, settle} = await salaryOffice(t)
+  const {hr, answered, settle} = await setUpSalaryRoundOffice(t)
   const {round} = await answered()
   await settle(round)
   t.is((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,95')).status, 409)
 })
 
 test('one workbook imports both half-year scores of government employees', async (t) => {
-  const {hr, somebody, save, confirmTable, begin} = await salaryOffice(t)
+  const {hr, somebody, save, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
   for (const firstName of ['สัญญา', 'ครึ่งปี']) await somebody(energyOfficeName, {...employee, firstName, surname: 'ทดสอบ'})
   await confirmTable()
@@ -65,7 +65,7 @@ test('one workbook imports both half-year scores of government employees', async
 })
 
 test('one score import feeds the salary round, the appraisal and the top-ratings announcement, but skips the uploader’s own score', async (t) => {
-  const {hr, as, deps, id, path, score, save, confirmTable, begin} = await salaryOffice(t)
+  const {hr, as, deps, id, path, score, save, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   const officialId = await insertTestOfficial(deps, id(energyOfficeName), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
   await score(['โท ทดสอบ,66.666666667', 'ตรี ทดสอบ,75'])
   await confirmTable()
@@ -95,7 +95,7 @@ test('one score import feeds the salary round, the appraisal and the top-ratings
 })
 
 test('a salary round import cannot override a released score while the performance module is switched off', async (t) => {
-  const {hr, as, answered} = await salaryOffice(t)
+  const {hr, as, answered} = await setUpSalaryRoundOffice(t)
   const {round} = await answered()
   await (await as({roles: ['administrator']})).post('/settings/modules.off', {value: 'performance', reason: 'ไม่ใช้'})
   t.regex((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'ตรี ทดสอบ,76')).text, /ผลที่แจ้งไว้ในรอบการประเมินคือ 75/)
@@ -103,7 +103,7 @@ test('a salary round import cannot override a released score while the performan
 })
 
 test('without an appraisal round, the top-rated officials are announced together with the percentages', async (t) => {
-  const {hr, save, stateLeaveComplete, confirmTable, begin, settle, issue} = await salaryOffice(t)
+  const {hr, save, stateLeaveComplete, confirmTable, begin, settle, issue} = await setUpSalaryRoundOffice(t)
   await stateLeaveComplete('2026-04-01')
   await confirmTable()
   const {round} = await begin('2026-10-01-officials')
@@ -119,7 +119,7 @@ test('without an appraisal round, the top-rated officials are announced together
 })
 
 test('both score import pages flag scores that seem to use another scale, and skip a score that contradicts its rating', async (t) => {
-  const {hr, path, confirmTable, begin} = await salaryOffice(t)
+  const {hr, path, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await confirmTable()
   const list = ['ชื่อ-สกุล,คะแนน,ระดับผล', 'เอก ทดสอบ,0.92,', 'โท ทดสอบ,4.5,', 'ตรี ทดสอบ,72 คะแนน,ดี', 'เบญจ ทดสอบ,59,ดีเด่น']
   const inAppraisal = await uploadAndPreview(hr, `${path}/paper-scores`, list)
@@ -130,7 +130,7 @@ test('both score import pages flag scores that seem to use another scale, and sk
 })
 
 test('the preview shows the unreleased appraisal total or earlier imported score that each score will replace', async (t) => {
-  const {deps, hr, head, official, colleague, path, confirmTable, begin} = await salaryOffice(t)
+  const {deps, hr, head, official, colleague, path, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await postAcceptedForm(t, hr, `${path}/forms`)
   await runJobsOrFail(t, deps)
   for (const {id} of [official, colleague])

@@ -10,8 +10,8 @@ import {
   treasury,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
-import {orderedRound} from '../../support/salary/ordered-round.ts'
-import {readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
+import {readPageModel, setUpSalaryRoundOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบ'}
@@ -21,7 +21,7 @@ const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบ'}
  * released.
  */
 async function scoredForms(t: ExecutionContext) {
-  const office = await salaryOffice(t)
+  const office = await setUpSalaryRoundOffice(t)
   const {deps, hr, head, official, colleague, path} = office
   await postAcceptedForm(t, hr, `${path}/forms`)
   await runJobsOrFail(t, deps)
@@ -39,7 +39,7 @@ async function scoredForms(t: ExecutionContext) {
 }
 
 test('a score typed in a salary round is saved to the official’s appraisal, and can be corrected in the salary round', async (t) => {
-  const {deps, hr, people, save, confirmTable, begin} = await salaryOffice(t)
+  const {deps, hr, people, save, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await confirmTable()
   const {round, row} = await begin()
   const answers = `${(await row('เอก')).href}/answers`
@@ -55,7 +55,7 @@ test('a score typed in a salary round is saved to the official’s appraisal, an
 })
 
 test('a typed score does not replace a result that the salary round has not loaded yet', async (t) => {
-  const {deps, hr, people, score, save, confirmTable, begin} = await salaryOffice(t)
+  const {deps, hr, people, score, save, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await confirmTable()
   const answers = `${(await (await begin()).row('เอก')).href}/answers`
   await score(['เอก ทดสอบ,91'])
@@ -65,7 +65,7 @@ test('a typed score does not replace a result that the salary round has not load
 })
 
 test('a score that is typed into an amendment changes the appraisal too', async (t) => {
-  const {deps, hr, people, line, save, issue} = await orderedRound(t)
+  const {deps, hr, people, line, save, issue} = await setUpSalaryRoundWithIssuedOrders(t)
   await issue(await save(`${line}/amendment`, {score: '75', remark: 'คะแนนพิมพ์ผิด'}))
   t.like((await loadOfficialAppraisal(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})
   t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
@@ -98,7 +98,7 @@ test('a manually entered score needs confirmation before it replaces the apprais
 const changedAmounts = /จำนวนเงินเปลี่ยนไปหลังจาก/
 
 test('the salary round warns when amounts change after a screening recorded in the appraisal round', async (t) => {
-  const {hr, path, save, answered} = await salaryOffice(t)
+  const {hr, path, save, answered} = await setUpSalaryRoundOffice(t)
   const {round, pool} = await answered()
   await save(`${round}/proposal`)
   await save(`${path}/screening/result`, screening)
@@ -108,7 +108,7 @@ test('the salary round warns when amounts change after a screening recorded in t
 })
 
 test('if the screening committee reviewed only scores, the warning about changed amounts uses the first draft of the orders as its baseline', async (t) => {
-  const {hr, path, save, answered} = await salaryOffice(t)
+  const {hr, path, save, answered} = await setUpSalaryRoundOffice(t)
   const {round, pool} = await answered()
   await save(`${path}/screening/result`, screening)
   await save(`${round}/proposal`)

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {wordingPath} from '#services/documents'
 import {type Fields, prefilledValues} from '../../support/personnel/official-form.ts'
-import {ratesWithinBudget, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
+import {ratesWithinBudget, readPageModel, setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
-import {pdfNamed} from '../../support/services/stored-files.ts'
-import {printedText, reword} from '../../support/services/wording.ts'
+import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
+import {printedText, submitEditedWording} from '../../support/services/wording.ts'
 
 test('HR can reword a round’s order, memorandum, announcement and letters until each is issued', async (t) => {
-  const {hr, people, answered, save, settle, issue} = await salaryOffice(t)
+  const {hr, people, answered, save, settle, issue} = await setUpSalaryRoundOffice(t)
   const {round, pool} = await answered()
   await save(pool, ratesWithinBudget)
   const [, order = ''] = await settle(round)
@@ -15,7 +15,7 @@ test('HR can reword a round’s order, memorandum, announcement and letters unti
   const editors = Object.entries(records).map(([name, path]) => wordingPath(name, path.slice(-26)))
   for (const [at, editor] of editors.entries()) {
     t.is((await people.เอก.client.get(editor)).status, 404)
-    t.is((await reword(hr, editor, (text) => `${text}\nข้อความเพิ่มที่ ${at}`)).status, 303)
+    t.is((await submitEditedWording(hr, editor, (text) => `${text}\nข้อความเพิ่มที่ ${at}`)).status, 303)
   }
   await issue(order)
   for (const form of ['publication', 'letters']) await save(`${round}/${form}`)
@@ -27,7 +27,7 @@ test('HR can reword a round’s order, memorandum, announcement and letters unti
 })
 
 test('when the signer changes a salary order, the changes are recorded and HR gets links to amend each official’s increase', async (t) => {
-  const {deps, hr, governor, answered, save, settle} = await salaryOffice(t)
+  const {deps, hr, governor, answered, save, settle} = await setUpSalaryRoundOffice(t)
   const {round, pool} = await answered()
   await save(pool, ratesWithinBudget)
   const [, order = ''] = await settle(round)
@@ -37,7 +37,7 @@ test('when the signer changes a salary order, the changes are recorded and HR ge
     outcome: 'approve',
     signedOn: deps.clock.today(),
   }
-  t.is((await hr.upload(`${request}/paper`, signature, pdfNamed('signed.pdf', 'scan'))).status, 303)
+  t.is((await hr.upload(`${request}/paper`, signature, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303)
   t.regex((await hr.get(`${order}/issue`)).text, /โปรดออกคำสั่งนี้แยกจากฉบับอื่น/)
   await save(`${order}/issue`, {signerChanges: 'แก้ร้อยละของลำดับที่ 1'})
   t.regex((await hr.get(`${order}/print`)).text, /แก้ร้อยละของลำดับที่ 1/)

@@ -1,10 +1,12 @@
-import {firstRecordPath, type Pictures} from '../picture.ts'
+import {createFirstRecordPathResolver, type ScreenshotSpecsByName} from '../picture.ts'
 
 const as = 'admin'
 const account = (pattern: string) =>
-  firstRecordPath(pattern, ({db}) => db.selectFrom('account').select('id').where('accountName', '=', 'hr-head'))
+  createFirstRecordPathResolver(pattern, ({db}) =>
+    db.selectFrom('account').select('id').where('accountName', '=', 'hr-head'),
+  )
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   start: {as, path: '/start', mark: '[name=letterPrefix]'},
   units: {as, path: '/personnel/units/import', mark: 'main a[href$="example.csv"]'},
   role: {as, path: '/accounts/new'},

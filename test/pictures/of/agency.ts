@@ -1,5 +1,5 @@
 import type {Page} from 'playwright-core'
-import type {Pictures} from '../picture.ts'
+import type {ScreenshotSpecsByName} from '../picture.ts'
 
 /**
  * Returns a `prepare` function that navigates to the page for a screenshot. For each URL fragment in `parts`, the
@@ -18,7 +18,7 @@ const follow =
 
 const mark = '.page-actions'
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   documents: {as: 'unit-contact', path: '/audits', prepare: follow('/requests/'), mark: 'main form .btn-primary'},
   response: {
     as: 'unit-head',

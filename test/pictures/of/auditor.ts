@@ -1,22 +1,22 @@
-import {firstRecordPath, type Pictures} from '../picture.ts'
+import {createFirstRecordPathResolver, type ScreenshotSpecsByName} from '../picture.ts'
 
 const engagement = (state: 'planned' | 'notified' | 'fieldwork' | 'response', below = '') =>
-  firstRecordPath(`/audit/engagements/:id${below}`, ({db}) =>
+  createFirstRecordPathResolver(`/audit/engagements/:id${below}`, ({db}) =>
     db.selectFrom('engagement').select('id').where('state', '=', state).where('kind', '<>', 'consulting'),
   )
 
 const ledger =
-  (below: string): Pictures[string]['path'] =>
+  (below: string): ScreenshotSpecsByName[string]['path'] =>
   async ({db}) => {
     const {id, engagementId} = await db.selectFrom('ledger').select(['id', 'engagementId']).executeTakeFirstOrThrow()
     return `/audit/engagements/${engagementId}/ledgers/${id}${below}`
   }
 
-const externalAssessment = firstRecordPath('/audit/quality/assessments/:id', ({db}) =>
+const externalAssessment = createFirstRecordPathResolver('/audit/quality/assessments/:id', ({db}) =>
   db.selectFrom('qualityAssessment').select('id').where('state', '=', 'preparing'),
 )
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   unit: {as: 'chief-auditor', path: '/audit/auditors', mark: 'a[href$="/confirmation"]'},
   risk: {as: 'chief-auditor', path: '/audit/risk', mark: 'a[href^="/audit/risk/grid"]'},
   plan: {as: 'chief-auditor', path: '/audit/plans', mark: '.page-actions'},
@@ -30,7 +30,7 @@ export const pictures: Pictures = {
   report: {as: 'chief-auditor', path: engagement('response', '/reporting')},
   'follow-up': {
     as: 'chief-auditor',
-    path: firstRecordPath('/audit/findings/:id', ({db}) =>
+    path: createFirstRecordPathResolver('/audit/findings/:id', ({db}) =>
       db.selectFrom('finding').select('id').where('state', '=', 'in-progress'),
     ),
     mark: ':has(> a[href$="/follow-ups"])',

@@ -1,8 +1,8 @@
-import {firstRecordPath, type Pictures} from '../picture.ts'
+import {createFirstRecordPathResolver, type ScreenshotSpecsByName} from '../picture.ts'
 
 const as = 'hr-head'
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   today: {as, path: '/', mark: '.queue > li:first-child'},
   search: {as, path: '/search?q=2570', mark: 'main form'},
   form: {
@@ -14,14 +14,14 @@ export const pictures: Pictures = {
   export: {as, path: '/personnel/officials', mark: 'details:has(a[href*="export.xlsx"])'},
   wording: {
     as,
-    path: firstRecordPath('/documents/order/:id/wording', ({db}) =>
+    path: createFirstRecordPathResolver('/documents/order/:id/wording', ({db}) =>
       db.selectFrom('personnelOrder').select('id').where('state', '=', 'draft').where('origin', '=', 'own'),
     ),
     mark: '[name=wording]',
   },
   original: {
     as: 'chief-auditor',
-    path: firstRecordPath('/documents/annual-audit-plan/:id/originals/1', ({db}) =>
+    path: createFirstRecordPathResolver('/documents/annual-audit-plan/:id/originals/1', ({db}) =>
       db.selectFrom('issuedPaper').select('subjectId as id').where('kind', '=', 'annual-audit-plan'),
     ),
     mark: '[name=letter]',
@@ -34,7 +34,7 @@ export const pictures: Pictures = {
   'new-year': {as: 'chief-auditor', path: '/new-year'},
   handover: {
     as: 'chief-auditor',
-    path: firstRecordPath('/personnel/officials/:id/handover', ({db}) =>
+    path: createFirstRecordPathResolver('/personnel/officials/:id/handover', ({db}) =>
       db
         .selectFrom('official')
         .innerJoin('account', 'account.officialId', 'official.id')

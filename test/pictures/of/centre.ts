@@ -1,17 +1,17 @@
-import {firstRecordPath, type Pictures} from '../picture.ts'
+import {createFirstRecordPathResolver, type ScreenshotSpecsByName} from '../picture.ts'
 
 const formOf = (state: 'new' | 'ours', form: string) =>
-  firstRecordPath(`/damrongtham/matters/:id/${form}`, ({db}) =>
+  createFirstRecordPathResolver(`/damrongtham/matters/:id/${form}`, ({db}) =>
     db.selectFrom('matter').select('id').where('state', '=', state).orderBy('id'),
   )
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   register: {as: 'centre-officer', path: '/damrongtham/matters/new'},
   triage: {as: 'centre-officer', path: formOf('new', 'sorting')},
   refer: {as: 'centre-officer', path: formOf('ours', 'links/new')},
   answer: {
     as: 'centre-officer',
-    path: firstRecordPath('/damrongtham/links/:id', ({db}) =>
+    path: createFirstRecordPathResolver('/damrongtham/links/:id', ({db}) =>
       db.selectFrom('link').select('id').where('state', '=', 'answered'),
     ),
     mark: '#next',

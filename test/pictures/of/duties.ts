@@ -1,11 +1,11 @@
-import {firstRecordPath, type Pictures} from '../picture.ts'
+import {createFirstRecordPathResolver, type ScreenshotSpecsByName} from '../picture.ts'
 
 const year = (kind: 'ethics' | 'openness' | 'pmqa') =>
-  firstRecordPath('/duties/years/:id', ({db}) =>
+  createFirstRecordPathResolver('/duties/years/:id', ({db}) =>
     db.selectFrom('duty').select('id').where('kind', '=', kind).orderBy('fiscalYear', 'desc'),
   )
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   year: {as: 'hr-head', path: '/duties?year=2571', mark: 'a[href*="/years/new"]'},
   ethics: {as: 'hr-head', path: year('ethics'), mark: 'a[href$="/activity"]'},
   ita: {as: 'hr-head', path: year('openness'), mark: 'a[href$="/publication"]'},

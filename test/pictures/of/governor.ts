@@ -1,10 +1,10 @@
 import type {Page} from 'playwright-core'
-import type {Pictures} from '../picture.ts'
+import type {ScreenshotSpecsByName} from '../picture.ts'
 
 const openFirst = async (page: Page, below = '') =>
   page.goto(`${await page.locator('.row-link').first().getAttribute('href')}${below}`)
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   overview: {as: 'governor', path: '/overview', mark: '.page-actions .btn'},
   approve: {as: 'governor', path: '/decisions', prepare: (page) => openFirst(page), mark: '#sign [type=submit]'},
   paper: {as: 'front-office', path: '/decisions/paper', prepare: (page) => openFirst(page, '/paper')},

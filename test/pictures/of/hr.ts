@@ -1,6 +1,6 @@
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
-import {firstRecordPath, type Pictures} from '../picture.ts'
+import {createFirstRecordPathResolver, type ScreenshotSpecsByName} from '../picture.ts'
 
 const as = 'hr-head'
 const mark = '.page-actions'
@@ -9,7 +9,7 @@ const follow = (link: string) => async (page: Page) =>
   page.goto((await page.locator(`main ${link}`).first().getAttribute('href')) ?? '')
 
 const salaryRound = (comparison: '=' | '!=') =>
-  firstRecordPath('/personnel/salary-rounds/:id', ({db}) =>
+  createFirstRecordPathResolver('/personnel/salary-rounds/:id', ({db}) =>
     db.selectFrom('salaryRound').select('id').where('state', comparison, 'open'),
   )
 
@@ -35,7 +35,7 @@ async function lateRise({db}: Deps, sign: 1 | -1): Promise<string> {
   return '/personnel/salary-rounds/amendments'
 }
 
-const chiefAuditorFile = firstRecordPath('/personnel/officials/:id', ({db}) =>
+const chiefAuditorFile = createFirstRecordPathResolver('/personnel/officials/:id', ({db}) =>
   db
     .selectFrom('official')
     .innerJoin('account', 'account.officialId', 'official.id')
@@ -46,7 +46,7 @@ const chiefAuditorFile = firstRecordPath('/personnel/officials/:id', ({db}) =>
 const openFirstRow = follow('tbody a')
 const openMenu = (page: Page) => page.locator('.page-actions .menu summary').last().click()
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   import: {as, path: '/personnel/imports', mark: 'form[enctype] button[type=submit]'},
   file: {as, path: chiefAuditorFile, mark},
   merge: {as, path: '/personnel/officials/duplicates', prepare: follow('a[href*="/merger/"]')},
@@ -59,7 +59,7 @@ export const pictures: Pictures = {
   agreement: {as, path: '/agreements', mark: 'a[href^="/agreements/new"]'},
   appraisal: {
     as,
-    path: firstRecordPath('/appraisal/rounds/:id', ({db}) =>
+    path: createFirstRecordPathResolver('/appraisal/rounds/:id', ({db}) =>
       db.selectFrom('appraisalRound').select('id').where('state', '=', 'draft'),
     ),
     mark,

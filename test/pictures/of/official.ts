@@ -1,8 +1,8 @@
-import type {Pictures} from '../picture.ts'
+import type {ScreenshotSpecsByName} from '../picture.ts'
 
 const as = 'official'
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   record: {as, path: '/personnel/officials/own', mark: 'a[href$="/owner"]'},
   certificate: {
     as,

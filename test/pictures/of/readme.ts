@@ -1,6 +1,6 @@
-import {firstRecordPath, type Pictures} from '../picture.ts'
+import {createFirstRecordPathResolver, type ScreenshotSpecsByName} from '../picture.ts'
 
-export const pictures: Pictures = {
+export const pictures: ScreenshotSpecsByName = {
   overview: {as: 'governor', path: '/overview'},
   today: {as: 'hr-head', path: '/'},
   schedule: {as: 'chief-auditor', path: '/audit/schedule'},
@@ -20,7 +20,7 @@ export const pictures: Pictures = {
   },
   breach: {
     as: 'hr-head',
-    path: firstRecordPath('/compliance/results/:id', ({db}) =>
+    path: createFirstRecordPathResolver('/compliance/results/:id', ({db}) =>
       db
         .selectFrom('ruleResult')
         .select('id')

@@ -5,8 +5,8 @@ import {
   createPasswordAccount,
   extractResponseCookies,
   listRecordedEventTypes,
-  password,
   setUpAccountsOffice,
+  testAccountPassword,
 } from './office.ts'
 
 const newPassword = 'แม่น้ำโขง ไหลผ่านมุกดาหาร'
@@ -75,7 +75,7 @@ test('resetting a password through a password link ends all sessions of the acco
   t.is((await client.as(malee.cookie).getJson('/')).status, 200)
   await client.post(new URL(link).pathname, both)
   t.is((await client.as(malee.cookie).getJson('/')).status, 401)
-  t.is((await client.postJson('/sign-in', {accountName: 'malee', password})).status, 422)
+  t.is((await client.postJson('/sign-in', {accountName: 'malee', password: testAccountPassword})).status, 422)
 })
 
 test('a password that is too short, guessable or mismatched is rejected, with all errors shown at their fields', async (t) => {
@@ -145,10 +145,10 @@ test('a closed account is signed out at once and cannot sign in; reopened it can
   t.is((await admin.postJson(`${path}/closure`, {})).status, 422)
   t.is((await admin.postJson(`${path}/closure`, {reason: 'ลาออก'})).status, 200)
   t.is((await client.as(malee.cookie).getJson('/')).status, 401)
-  t.is((await client.postJson('/sign-in', {accountName: 'malee', password})).status, 422)
+  t.is((await client.postJson('/sign-in', {accountName: 'malee', password: testAccountPassword})).status, 422)
   t.is((await admin.postJson(`${path}/closure`, {reason: 'ลาออก'})).status, 409)
   t.is((await admin.postJson(`${path}/reopening`)).status, 200)
-  t.is((await client.postJson('/sign-in', {accountName: 'malee', password})).status, 200)
+  t.is((await client.postJson('/sign-in', {accountName: 'malee', password: testAccountPassword})).status, 200)
   t.is((await admin.postJson(`${path}/reopening`)).status, 409)
 })
 

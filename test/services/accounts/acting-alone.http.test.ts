@@ -9,12 +9,12 @@ import {consoleCaller} from '../../support/console.ts'
 import {person} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
-import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function newOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)
   async function staff(...roles: Role[]) {
     const {accountId, cookie} = await person(deps, {roles, unitId})
@@ -50,7 +50,7 @@ for (const overseer of ['hr-head', 'chief-auditor'] as const)
     }
     t.is((await second.client.getJson('/accounts/confirmations')).json().total, 4)
     t.true((await admin.postJson(`${second.path}/links`)).json().waits, 'though nobody could confirm her own')
-    t.deepEqual(await alertTexts(second.client), [])
+    t.deepEqual(await readOpenAlertTexts(second.client), [])
   })
 
 test('a user who got a role before there was a head of HR cannot confirm others’ roles until the head of HR acknowledges the alert about that role', async (t) => {
@@ -66,7 +66,7 @@ test('a user who got a role before there was a head of HR cannot confirm others�
   t.is(await confirm(early, later), 200)
   const chief = await grant('chief-auditor')
   t.is(await confirm(hr, chief), 200)
-  t.regex((await alertTexts(chief.client))[0] ?? '', /บทบาทของผู้ยืนยันเองยังไม่ผ่านการตรวจสอบ/)
+  t.regex((await readOpenAlertTexts(chief.client))[0] ?? '', /บทบาทของผู้ยืนยันเองยังไม่ผ่านการตรวจสอบ/)
 })
 
 test('closing an oversight officer’s account or revoking their role needs an order number, and alerts the other officers', async (t) => {
@@ -84,7 +84,7 @@ test('closing an oversight officer’s account or revoking their role needs an o
     t.is((await admin.post(path, {...input, orderNumber: '9/2570'})).status, 303)
   }
   t.deepEqual(
-    (await alertTexts(auditor.client)).map((text) => text.slice(-6)),
+    (await readOpenAlertTexts(auditor.client)).map((text) => text.slice(-6)),
     ['9/2570', '9/2570'],
   )
 })
@@ -98,7 +98,7 @@ test('the command line can skip a required confirmation when the confirming pers
   const again = {role, scopeKind, scopeId: unitId, fromDay, toDay: null, reason: null}
   await transact(deps, caller, (tx) => grantRole(tx, accountId, again, {alone: true}))
   t.like(await grantOf(accountId), {awaitsSecond: 0, waived: 'console'})
-  t.is((await alertTexts(client)).length, 2)
+  t.is((await readOpenAlertTexts(client)).length, 2)
 })
 
 test('HR gets one alert for each way in which the administrator alone gives access to a personnel file or grants authority', async (t) => {
@@ -108,7 +108,7 @@ test('HR gets one alert for each way in which the administrator alone gives acce
   const file = async (number: number) => ({officialId: (await insertOfficialFromForm(deps, number, unitId)).id})
   await admin.postJson(`${path}/links`)
   await admin.postJson('/accounts', {accountName: 'plain', name: 'ทดสอบ'})
-  t.deepEqual(await alertTexts(hr.client), [])
+  t.deepEqual(await readOpenAlertTexts(hr.client), [])
   await admin.postJson('/accounts', {accountName: 'tied', name: 'ทดสอบ', ...(await file(1))})
   await admin.postJson(`${path}/person`, await file(2))
   await admin.postJson(`${path}/links`)
@@ -118,7 +118,7 @@ test('HR gets one alert for each way in which the administrator alone gives acce
   await file(4)
   await admin.postJson('/accounts/from-register', {[`take-${unitId}`]: 'yes', delivery: 'slips'})
   t.regex(
-    (await alertTexts(hr.client)).toReversed().join('\n'),
+    (await readOpenAlertTexts(hr.client)).toReversed().join('\n'),
     /^มีการผูก.*\nมีการผูก.*\nมีการสร้างลิงก์.*\n.*ผู้ดูแลระบบ\nเปลี่ยนชื่อ.*\nมีการเชิญบุคลากร 1 คน.*$/,
   )
 })
@@ -146,7 +146,7 @@ test('a password link for someone acting for the governor needs confirmation, an
   await deps.db.updateTable('mandate').set({orderId: null}).execute()
   const {id} = await deps.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
   await (await staff('front-office')).client.post(`/mandates/${id}/end`, {version: '1'})
-  t.regex((await alertTexts(hr.client)).join(), /ลงนามแทนผู้ว่าราชการจังหวัดไม่ได้อีก/)
+  t.regex((await readOpenAlertTexts(hr.client)).join(), /ลงนามแทนผู้ว่าราชการจังหวัดไม่ได้อีก/)
 })
 
 test('a user given a role during initial setup cannot manage complaint cases until HR acknowledges the role, and HR can reject the role instead', async (t) => {

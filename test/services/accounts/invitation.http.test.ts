@@ -4,7 +4,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 
 const path = '/accounts/from-register'
 const password = {password: 'ข้าวเหนียวริมโขง 2570', passwordAgain: 'ข้าวเหนียวริมโขง 2570'}
@@ -14,7 +14,7 @@ type Slip = {name: string; accountName: string; link: string}
 async function register(t: ExecutionContext, {demo = false} = {}) {
   const deps = await testDeps(t, {demo})
   const client = await serve(t, deps)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const office = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id

@@ -3,13 +3,13 @@ import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
-import {alertTexts} from '../../support/services/alerts.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
+import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
-  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
   const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const officialId = await insertTestOfficial(deps, unitId, {firstName: 'มานะ'})
@@ -30,7 +30,7 @@ test('one form creates an official’s account, alerts HR, and assigns a role th
   t.deepEqual(await stored(), {name: 'นายมานะ ใจดี', officialId, role: 'auditor', scopeId: unitId, awaitsSecond: 1})
   t.regex(text, /ผู้ตรวจสอบภายใน · จังหวัดมุกดาหาร.*รอการยืนยัน/s)
   t.deepEqual(await htmlProblems(text), [])
-  t.regex((await alertTexts(hr)).join('\n'), /^มีการผูกบัญชี.*$/)
+  t.regex((await readOpenAlertTexts(hr)).join('\n'), /^มีการผูกบัญชี.*$/)
 })
 
 test('an account can be created without a personnel file, and a role that needs no confirmation raises an alert', async (t) => {
@@ -40,7 +40,7 @@ test('an account can be created without a personnel file, and a role that needs 
   ).json()
   t.like(await stored(), {name: 'คนนอก', officialId: null, role: 'administrator', scopeId: null})
   t.true(Boolean(link) && !waits)
-  t.regex((await alertTexts(hr)).join('\n'), /ผู้ดูแลระบบ/)
+  t.regex((await readOpenAlertTexts(hr)).join('\n'), /ผู้ดูแลระบบ/)
 })
 
 test('a partial or ambiguous name makes the form ask which official is meant', async (t) => {

@@ -53,7 +53,7 @@ export async function setUpAccountsOffice(
   return {deps, clock, client: await serve(t, deps)}
 }
 
-export const password = 'สะพานมิตรภาพ ข้ามโขง'
+export const testAccountPassword = 'สะพานมิตรภาพ ข้ามโขง'
 let hash: Promise<string> | undefined
 
 /** Creates an account with the given roles, which can sign in with `testAccountPassword`. */
@@ -63,7 +63,7 @@ export async function createPasswordAccount(
   roles: Role[] = [],
   unitId: string | null = null,
 ) {
-  hash ??= hashPassword(password)
+  hash ??= hashPassword(testAccountPassword)
   const made = await person(deps, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
   await deps.db
     .updateTable('account')

@@ -8,14 +8,14 @@ import {
   createPasswordAccount,
   extractResponseCookies,
   listRecordedEventTypes,
-  password,
   setUpAccountsOffice,
+  testAccountPassword,
 } from './office.ts'
 
 const another = 'ผ้าหมักโคลน หนองสูง'
-const change = {oldPassword: password, password: another, passwordAgain: another}
+const change = {oldPassword: testAccountPassword, password: another, passwordAgain: another}
 
-const signIn = async ({client}: AccountsOffice, input = password) =>
+const signIn = async ({client}: AccountsOffice, input = testAccountPassword) =>
   client.as(
     extractResponseCookies(
       await client.post('/sign-in', {accountName: 'malee', password: input}, {'user-agent': chrome}),
@@ -71,7 +71,7 @@ test('changing the password requires the old password, and ends every session ex
   t.is((await here.post('/account/password', change)).location, '/account')
   t.is((await here.getJson('/')).status, 200)
   t.is((await elsewhere.getJson('/')).status, 401)
-  t.is((await there.client.postJson('/sign-in', {accountName: 'malee', password})).status, 422)
+  t.is((await there.client.postJson('/sign-in', {accountName: 'malee', password: testAccountPassword})).status, 422)
   t.is((await there.client.postJson('/sign-in', {accountName: 'malee', password: another})).status, 200)
   t.true((await listRecordedEventTypes(there.deps)).includes('identity.account.password-changed'))
 })
@@ -147,7 +147,7 @@ test('the nightly cleanup deletes expired sessions, form submission records and 
   const {deps, client, clock} = await setUpAccountsOffice(t)
   const old = await createPasswordAccount(deps, 'old')
   await client.as(old.cookie).post('/account', {lang: 'en', submission: newId()})
-  await client.postJson('/sign-in', {accountName: 'nobody', password})
+  await client.postJson('/sign-in', {accountName: 'nobody', password: testAccountPassword})
   clock.forward(31 * 86_400)
   const fresh = await createPasswordAccount(deps, 'fresh')
   const submission = newId()

@@ -4,7 +4,7 @@ import {limitConcurrency} from '#services/accounts/password/limit-concurrency.ts
 import {minPasswordLength} from '#services/accounts/password/new-password.ts'
 import {hashPassword, verifyPassword} from '#services/accounts/password/password.ts'
 import {describeDevice} from '#services/accounts/session/device.ts'
-import {addDeviceMark, findKnownDeviceId} from '#services/accounts/sign-in/known-device.ts'
+import {addAccountToKnownDeviceCookie, findKnownDeviceId} from '#services/accounts/sign-in/known-device.ts'
 
 test('a password verifies in any Unicode normalisation form, and a different password does not', async (t) => {
   const stored = await hashPassword('น้ำใจ งดงาม café')
@@ -37,18 +37,18 @@ test('a browser is a known device for each account that signed in with it, until
   const keys = {index: Buffer.alloc(32, 1)}
   const malee = {id: 'malee', passwordHash: 'a'}
   const somchai = {id: 'somchai', passwordHash: 'b'}
-  const cookie = addDeviceMark(keys, addDeviceMark(keys, undefined, malee), somchai)
+  const cookie = addAccountToKnownDeviceCookie(keys, addAccountToKnownDeviceCookie(keys, undefined, malee), somchai)
   const device = findKnownDeviceId(keys, cookie, malee)
   t.truthy(device)
   t.truthy(findKnownDeviceId(keys, cookie, somchai))
   t.is(findKnownDeviceId(keys, cookie, {...malee, passwordHash: 'c'}), null)
   t.is(findKnownDeviceId({index: Buffer.alloc(32, 2)}, cookie, malee), null)
   t.is(
-    findKnownDeviceId(keys, addDeviceMark(keys, cookie, malee), malee),
+    findKnownDeviceId(keys, addAccountToKnownDeviceCookie(keys, cookie, malee), malee),
     device,
     'the same browser stays the same device',
   )
-  t.is(addDeviceMark(keys, cookie, malee).split('~').length, 2)
+  t.is(addAccountToKnownDeviceCookie(keys, cookie, malee).split('~').length, 2)
   for (const junk of [undefined, '', '~', '.', `${device}.`, 'x'.repeat(5000)])
     t.is(findKnownDeviceId(keys, junk, malee), null)
 })

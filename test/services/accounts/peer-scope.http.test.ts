@@ -3,7 +3,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {newId} from '#lib'
-import {createPasswordLink, grantRole, resetFactor} from '#services/accounts'
+import {createPasswordLink, grantRole, resetSecondFactors} from '#services/accounts'
 import {factorResetPath} from '#services/accounts/mfa/mfa.ts'
 import {isSingleRecordRole, privilegedRoles} from '#services/accounts/role-grant/role-grant.ts'
 import {overseerRoles} from '#services/alerts'
@@ -55,7 +55,7 @@ async function twoAgencies(t: ExecutionContext) {
       .insertInto('accountFactor')
       .values({id: newId(), accountId, kind: 'app', createdAt: deps.clock.now()})
       .execute()
-    await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, reason))
+    await transact(deps, caller, (tx) => resetSecondFactors(deps, tx, accountId, reason))
     const {id, waived} = await latest('accountFactorReset')
     return {page: factorResetPath(id), confirmation: factorResetPath(id), refusal: factorResetPath(id), waived}
   }

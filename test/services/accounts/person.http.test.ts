@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
-import {officialIndex} from '#services/accounts'
+import {officialSearchIndex} from '#services/accounts'
 import {createPasswordAccount, insertStandaloneUnit, setUpAccountsOffice} from './office.ts'
 
 /** Inserts an official as the personnel module would. */
@@ -36,8 +36,8 @@ async function official(deps: Deps, firstName: string, surname: string, unitId: 
     } as never)
     .execute()
   await deps.db.transaction().execute(async (db) => {
-    await officialIndex.note(db, 0, `${firstName} ${surname}`)
-    await officialIndex.write({db})
+    await officialSearchIndex.note(db, 0, `${firstName} ${surname}`)
+    await officialSearchIndex.write({db})
   })
   return id
 }

@@ -5,15 +5,15 @@ import type {Staff} from '../../support/audit/audit-office.ts'
 import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {insertTestCommittee, insertTestMember} from '../../support/committee/committees.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
-import {releasedDatabase} from '../../support/released.ts'
-import {extractErrorFields, paperSigningOffice} from '../../support/services/pen-office.ts'
+import {openReleasedDatabase} from '../../support/released.ts'
+import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 
 const name = 'นายเดิม ครองเมือง'
 const order = {reason: 'ย้าย', orderNumber: '9/2570'}
 
 /** Sets up an office on 15 January 2570, with a governor who has a role assignment but no personnel file. */
 async function governed(t: ExecutionContext) {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const {deps, staff} = office
   await deps.db.updateTable('official').set({enteredOn: '2030-01-01'}).where('id', '=', office.governorId).execute()
   const governor = await staff('governor', name)
@@ -157,7 +157,7 @@ test('a role that ended without a successor stays in the handover list until it 
 })
 
 test('the upgrade sets a revoked role’s end date from its revocation date, or from the official’s departure if that caused the revocation', async (t) => {
-  const db = await releasedDatabase(t, 3)
+  const db = await openReleasedDatabase(t, 3)
   const grants = await db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')

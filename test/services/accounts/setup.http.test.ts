@@ -5,11 +5,16 @@ import {
   createPasswordAccount,
   extractResponseCookies,
   listRecordedEventTypes,
-  password,
   setUpAccountsOffice,
+  testAccountPassword,
 } from './office.ts'
 
-const first = {accountName: 'Somsri.P', name: 'สมศรี ใจดี', password, passwordAgain: password}
+const first = {
+  accountName: 'Somsri.P',
+  name: 'สมศรี ใจดี',
+  password: testAccountPassword,
+  passwordAgain: testAccountPassword,
+}
 
 test('while no account exists, every URL redirects to the initial setup', async (t) => {
   const {client} = await setUpAccountsOffice(t)
@@ -93,7 +98,7 @@ test('the setup form reports all invalid fields at once, and creates nothing', a
   const page = await client.post('/setup', {...first, code: 'AAAAA-AAAAA', accountName: 'somsri'})
   t.is(page.status, 422)
   t.regex(page.text, /value="somsri"/)
-  t.notRegex(page.text, new RegExp(password))
+  t.notRegex(page.text, new RegExp(testAccountPassword))
   t.is(await deps.db.selectFrom('account').select('id').executeTakeFirst(), undefined)
 })
 

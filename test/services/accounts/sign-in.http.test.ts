@@ -8,8 +8,8 @@ import {
   createPasswordAccount,
   extractResponseCookies,
   listRecordedEventTypes,
-  password,
   setUpAccountsOffice,
+  testAccountPassword,
 } from './office.ts'
 
 const wrong = 'ไม่ใช่รหัสผ่านนี้แน่นอน'
@@ -34,7 +34,11 @@ async function behindProxy(t: Parameters<typeof setUpAccountsOffice>[0]): Promis
 test('signing in with username and password starts a new session with an HttpOnly, SameSite cookie', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   await createPasswordAccount(deps, 'somchai')
-  const answer = await client.post('/sign-in', {accountName: ' Somchai ', password, to: '/accounts?q=a'})
+  const answer = await client.post('/sign-in', {
+    accountName: ' Somchai ',
+    password: testAccountPassword,
+    to: '/accounts?q=a',
+  })
   t.is(answer.status, 303)
   t.is(answer.location, '/accounts?q=a')
   const cookie = answer.headers.getSetCookie().find((each) => each.startsWith('mukda_session=')) ?? ''
@@ -49,7 +53,11 @@ test('cookies are marked Secure when the public URL uses HTTPS', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   deps.config.publicUrl = 'https://mukda.example'
   await createPasswordAccount(deps, 'somchai')
-  const answer = await client.post('/sign-in', {accountName: 'somchai', password}, {origin: 'https://mukda.example'})
+  const answer = await client.post(
+    '/sign-in',
+    {accountName: 'somchai', password: testAccountPassword},
+    {origin: 'https://mukda.example'},
+  )
   t.is(answer.status, 303)
   for (const cookie of answer.headers.getSetCookie().filter((each) => !each.startsWith('mukda_said')))
     t.regex(cookie, /; secure/i)
@@ -58,7 +66,9 @@ test('cookies are marked Secure when the public URL uses HTTPS', async (t) => {
 test('signing in ends the browser’s previous session', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const somchai = await createPasswordAccount(deps, 'somchai')
-  const answer = await client.as(somchai.cookie).post('/sign-in', {accountName: 'somchai', password})
+  const answer = await client
+    .as(somchai.cookie)
+    .post('/sign-in', {accountName: 'somchai', password: testAccountPassword})
   t.is(answer.status, 303)
   t.not(extractResponseCookies(answer).split(';')[0], somchai.cookie)
   t.is((await client.as(somchai.cookie).getJson('/')).status, 401)
@@ -73,9 +83,9 @@ test('a wrong password and an unknown, closed or never-used account all get the 
   await deps.db.updateTable('account').set({passwordHash: null}).where('id', '=', unused.accountId).execute()
   const tries = [
     {accountName: 'somchai', password: wrong},
-    {accountName: 'nobody-of-that-name', password},
-    {accountName: 'closed', password},
-    {accountName: 'unused', password},
+    {accountName: 'nobody-of-that-name', password: testAccountPassword},
+    {accountName: 'closed', password: testAccountPassword},
+    {accountName: 'unused', password: testAccountPassword},
   ]
   const answers = await Promise.all(tries.map((each) => client.postJson('/sign-in', each)))
   for (const answer of answers) {
@@ -112,17 +122,17 @@ test('the sign-in delay grows with each failure, is shown to the user, expires, 
   const attempt = (input: string) => client.postJson('/sign-in', {accountName: 'somchai', password: input})
   await haveFailed(there, 'pair', 'somchai 127.0.0.1', 4)
   t.is((await attempt(wrong)).status, 422)
-  t.is((await attempt(password)).headers.get('retry-after'), '5')
+  t.is((await attempt(testAccountPassword)).headers.get('retry-after'), '5')
   clock.forward(5)
   t.is((await attempt(wrong)).status, 422)
-  const second = await client.post('/sign-in', {accountName: 'somchai', password})
+  const second = await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword})
   t.is(second.status, 429)
   t.is(second.headers.get('retry-after'), '10')
   t.regex(second.text, /10 วินาที/)
   t.regex(second.text, /value="somchai"/)
-  t.notRegex(second.text, new RegExp(password))
+  t.notRegex(second.text, new RegExp(testAccountPassword))
   clock.forward(10)
-  t.is((await attempt(password)).status, 200)
+  t.is((await attempt(testAccountPassword)).status, 200)
   for (let i = 0; i < 2; i++) t.is((await attempt(wrong)).status, 422)
 })
 
@@ -146,8 +156,8 @@ test('repeated guesses from another IP address do not lock out the account’s o
   const attempt = (address: string, input: string) =>
     client.post('/sign-in', {accountName: 'somchai', password: input}, from(address))
   t.is((await attempt('203.0.113.9', wrong)).status, 422)
-  t.is((await attempt('203.0.113.9', password)).status, 429)
-  t.is((await attempt('192.0.2.1', password)).status, 303)
+  t.is((await attempt('203.0.113.9', testAccountPassword)).status, 429)
+  t.is((await attempt('192.0.2.1', testAccountPassword)).status, 303)
 })
 
 test('while an account is under attack, a new IP address gets one attempt before it is delayed', async (t) => {
@@ -165,24 +175,28 @@ test('a browser that signed in before is exempt from the delays on its IP addres
   const there = await setUpAccountsOffice(t)
   const {deps, client} = there
   await createPasswordAccount(deps, 'somchai')
-  const known = extractResponseCookies(await client.post('/sign-in', {accountName: 'somchai', password}))
+  const known = extractResponseCookies(
+    await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword}),
+  )
   const mark = known.split('; ').find((pair) => pair.startsWith('mukda_known=')) ?? ''
   await haveFailed(there, 'pair', 'somchai 127.0.0.1', 4)
   await haveFailed(there, 'address', '127.0.0.1', 60)
   t.is((await client.post('/sign-in', {accountName: 'somchai', password: wrong})).status, 422)
-  t.is((await client.post('/sign-in', {accountName: 'somchai', password})).status, 429)
-  t.is((await client.as(mark).post('/sign-in', {accountName: 'somchai', password})).status, 303)
+  t.is((await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword})).status, 429)
+  t.is((await client.as(mark).post('/sign-in', {accountName: 'somchai', password: testAccountPassword})).status, 303)
   const forged = mark.replace(/.$/, (last) => (last === '0' ? '1' : '0'))
-  t.is((await client.as(forged).post('/sign-in', {accountName: 'somchai', password})).status, 429)
+  t.is((await client.as(forged).post('/sign-in', {accountName: 'somchai', password: testAccountPassword})).status, 429)
 })
 
 test('a known browser is also delayed after repeated wrong passwords', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   await createPasswordAccount(deps, 'somchai')
-  const known = client.as(extractResponseCookies(await client.post('/sign-in', {accountName: 'somchai', password})))
+  const known = client.as(
+    extractResponseCookies(await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword})),
+  )
   for (let i = 0; i < 5; i++)
     t.is((await known.post('/sign-in', {accountName: 'somchai', password: wrong})).status, 422)
-  t.is((await known.post('/sign-in', {accountName: 'somchai', password})).status, 429)
+  t.is((await known.post('/sign-in', {accountName: 'somchai', password: testAccountPassword})).status, 429)
 })
 
 test('failed attempts on many accounts from one IP address delay that address', async (t) => {
@@ -191,8 +205,16 @@ test('failed attempts on many accounts from one IP address delay that address', 
   await createPasswordAccount(deps, 'somchai')
   await haveFailed(there, 'address', '203.0.113.9', 49)
   await client.post('/sign-in', {accountName: 'somebody', password: wrong}, from('203.0.113.9'))
-  t.is((await client.post('/sign-in', {accountName: 'somchai', password}, from('203.0.113.9'))).status, 429)
-  t.is((await client.post('/sign-in', {accountName: 'somchai', password}, from('203.0.113.8'))).status, 303)
+  t.is(
+    (await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword}, from('203.0.113.9')))
+      .status,
+    429,
+  )
+  t.is(
+    (await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword}, from('203.0.113.8')))
+      .status,
+    303,
+  )
 })
 
 test('a successful sign-in does not reset an IP address’s failures against other accounts', async (t) => {
@@ -200,7 +222,7 @@ test('a successful sign-in does not reset an IP address’s failures against oth
   const {deps, client} = there
   await createPasswordAccount(deps, 'somchai')
   await haveFailed(there, 'address', '127.0.0.1', 49)
-  t.is((await client.post('/sign-in', {accountName: 'somchai', password})).status, 303)
+  t.is((await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword})).status, 303)
   t.is((await client.post('/sign-in', {accountName: 'another', password: wrong})).status, 422)
   t.is((await client.post('/sign-in', {accountName: 'another', password: wrong})).status, 429)
 })
@@ -226,7 +248,7 @@ test('signing in or out from another site is refused', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const {cookie} = await createPasswordAccount(deps, 'somchai')
   const elsewhere = {origin: 'http://elsewhere.example'}
-  t.is((await client.post('/sign-in', {accountName: 'somchai', password}, elsewhere)).status, 403)
+  t.is((await client.post('/sign-in', {accountName: 'somchai', password: testAccountPassword}, elsewhere)).status, 403)
   t.is((await client.as(cookie).post('/sign-out', {}, elsewhere)).status, 403)
   t.is((await client.as(cookie).getJson('/')).status, 200)
 })

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {person} from '../../support/people.ts'
-import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function office(t: ExecutionContext) {
-  const {deps, nobody, admin, addUnits} = await newOffice(t)
+  const {deps, nobody, admin, addUnits} = await setUpEmptyInstallation(t)
   await addUnits()
   const province = await deps.db
     .selectFrom('unit')
@@ -32,7 +32,7 @@ async function office(t: ExecutionContext) {
 test('an alert stays open until acknowledged by an oversight officer who neither caused it nor is its subject', async (t) => {
   const {hr, auditor, chief, raise} = await office(t)
   await raise('Setting')
-  t.deepEqual(await alertTexts(auditor.client), ['ลงนามโดย <ก>, ไม่มีข้อมูล'])
+  t.deepEqual(await readOpenAlertTexts(auditor.client), ['ลงนามโดย <ก>, ไม่มีข้อมูล'])
   t.regex((await auditor.client.get('/')).text, /ตรวจสอบรายการที่มีผู้ดำเนินการโดยลำพัง/)
   const ids = String((await readOpenAlerts(auditor.client))[0]?.id)
 

@@ -6,11 +6,11 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {readText} from '#lib'
 import {decryptPetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
-import {readableNationalId} from '#modules/personnel'
+import {tryDecryptNationalId} from '#modules/personnel'
 import {curlExample, powerQueryExample} from '#services/api/examples.ts'
 import {findRequiredTokenArea, isRouteOpenToTokens} from '#services/api/token-access.ts'
 import {findRoutePattern, loadModuleRoutes} from '#web'
-import {addresses, isAccountAllowed} from '../../support/addresses.ts'
+import {accessByRoute, isAccountAllowed} from '../../support/addresses.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -35,8 +35,8 @@ once('the API description is valid OpenAPI 3.1 and lists every route with its pa
   t.deepEqual(await validator.validate(structuredClone(document)), {valid: true})
   t.is(validator.version, '3.1')
   const {paths, components} = document
-  t.is(Object.values<object>(paths).flatMap(Object.keys).length, Object.keys(addresses).length)
-  for (const [address, may] of Object.entries(addresses)) {
+  t.is(Object.values<object>(paths).flatMap(Object.keys).length, Object.keys(accessByRoute).length)
+  for (const [address, may] of Object.entries(accessByRoute)) {
     const [method = '', path = ''] = address.split(' ')
     const {parameters, security, 'x-form': form} = paths[path.replace(/:(\w+)/g, '{$1}')][method.toLowerCase()]
     const named = parameters.flatMap((each: {in: string; name: string}) => (each.in === 'path' ? `:${each.name}` : []))
@@ -110,7 +110,7 @@ async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => s
   const seen = new Set<string>()
   for (const account of ['hr-head', 'chief-auditor', 'centre-head'] as const) {
     const client = await signedInClient(deps, nobody, account)
-    const own = Object.entries(addresses).filter(
+    const own = Object.entries(accessByRoute).filter(
       ([each, may]) => /^GET [^:.]+$/.test(each) && isAccountAllowed(may, account),
     )
     const ahead = new Map(own.map(([address]) => [address.slice(4), address.slice(4)]))
@@ -178,37 +178,40 @@ once(
   },
 )
 
-once('an API client that follows every link never sees a disciplinary case, a national ID or a petitioner’s name', async (t) => {
-  const deps = await seeded(t, exampleProvince)
-  const {db, keys} = deps
-  const nobody = await serve(t, deps)
-  const secrets = [
-    ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
-    ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),
-    ...(await db.selectFrom('official').selectAll().execute()).map((row) => readableNationalId(keys, row)),
-    ...(await db.selectFrom('petitioner').selectAll().execute()).map(
-      (row) => decryptPetitionerIdentity(keys, row)?.name,
-    ),
-  ]
-  const secret = new RegExp(secrets.filter(Boolean).join('|'))
-  t.regex((await (await signedInClient(deps, nobody, 'hr-head')).getJson('/integrity/cases')).text, secret)
-  const lists = Object.keys(addresses).flatMap((address) => (/^GET [^:]+$/.test(address) ? address.slice(4) : []))
-  for (const account of ['hr-head', 'governor', 'secretary', 'centre-head']) {
-    const program = await createApiClient(await signedInClient(deps, nobody, account), {access: 'read'})
-    const byKind = new Map(lists.map((path) => [path, path]))
-    let opened = 0
-    for (const path of byKind.values()) {
-      const {status, text, headers} = await program.get(path)
-      t.deepEqual([status < 500, headers.getSetCookie(), secret.exec(text)?.[0]], [true, [], undefined], path)
-      opened += Number(status === 200)
-      for (const [, href = ''] of text.matchAll(/"(\/[a-z][\w/.-]+)"/g)) {
-        const kind = href.replace(/[0-9A-Z]{26}|\d+|(?<=rules\/).+/g, ':')
-        if (!byKind.has(kind)) byKind.set(kind, href)
+once(
+  'an API client that follows every link never sees a disciplinary case, a national ID or a petitioner’s name',
+  async (t) => {
+    const deps = await seeded(t, exampleProvince)
+    const {db, keys} = deps
+    const nobody = await serve(t, deps)
+    const secrets = [
+      ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
+      ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),
+      ...(await db.selectFrom('official').selectAll().execute()).map((row) => tryDecryptNationalId(keys, row)),
+      ...(await db.selectFrom('petitioner').selectAll().execute()).map(
+        (row) => decryptPetitionerIdentity(keys, row)?.name,
+      ),
+    ]
+    const secret = new RegExp(secrets.filter(Boolean).join('|'))
+    t.regex((await (await signedInClient(deps, nobody, 'hr-head')).getJson('/integrity/cases')).text, secret)
+    const lists = Object.keys(accessByRoute).flatMap((address) => (/^GET [^:]+$/.test(address) ? address.slice(4) : []))
+    for (const account of ['hr-head', 'governor', 'secretary', 'centre-head']) {
+      const program = await createApiClient(await signedInClient(deps, nobody, account), {access: 'read'})
+      const byKind = new Map(lists.map((path) => [path, path]))
+      let opened = 0
+      for (const path of byKind.values()) {
+        const {status, text, headers} = await program.get(path)
+        t.deepEqual([status < 500, headers.getSetCookie(), secret.exec(text)?.[0]], [true, [], undefined], path)
+        opened += Number(status === 200)
+        for (const [, href = ''] of text.matchAll(/"(\/[a-z][\w/.-]+)"/g)) {
+          const kind = href.replace(/[0-9A-Z]{26}|\d+|(?<=rules\/).+/g, ':')
+          if (!byKind.has(kind)) byKind.set(kind, href)
+        }
       }
+      t.true(opened > 20, `${account} opens ${opened}`)
     }
-    t.true(opened > 20, `${account} opens ${opened}`)
-  }
-})
+  },
+)
 
 const manual = readText('docs/developing/api.md')
 

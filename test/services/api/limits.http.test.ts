@@ -7,9 +7,9 @@ import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 import {setCurrentDay} from '../../support/secrecy.ts'
-import {factorOffice} from '../../support/services/mfa.ts'
+import {setUpTwoFactorAuthOffice} from '../../support/services/mfa.ts'
 import {createApiClient, defaultTokenInput} from '../../support/services/tokens.ts'
 
 const works = async ({get}: Awaited<ReturnType<typeof createApiClient>>) =>
@@ -17,7 +17,7 @@ const works = async ({get}: Awaited<ReturnType<typeof createApiClient>>) =>
 const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')).json().items[0].state
 
 test('requiring a second factor for a role permanently revokes the API tokens of users who have that role but no second factor', async (t) => {
-  const {deps, nobody, owner, demand} = await factorOffice(t)
+  const {deps, nobody, owner, demand} = await setUpTwoFactorAuthOffice(t)
   const {cookie, accountId} = await person(deps, {roles: ['hr-head']})
   const owners = [nobody.as(cookie), (await owner(['hr-head'])).client, nobody.as((await person(deps)).cookie)]
   const programs = await Promise.all(owners.map((each) => createApiClient(each)))
@@ -32,8 +32,8 @@ test('requiring a second factor for a role permanently revokes the API tokens of
 })
 
 test('a token is revoked on the start date of a role that requires a second factor', async (t) => {
-  const {deps, nobody, demand} = await factorOffice(t)
-  const scopeId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const {deps, nobody, demand} = await setUpTwoFactorAuthOffice(t)
+  const scopeId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   await demand(['hr-officer'])
   async function officerFrom(fromDay: string) {
     const {cookie, accountId} = await person(deps)
@@ -51,7 +51,7 @@ test('a token is revoked on the start date of a role that requires a second fact
 })
 
 test('adding a required second factor revokes earlier tokens, even unused ones, but adding a voluntary factor revokes none', async (t) => {
-  const {deps, nobody, addApp, demand} = await factorOffice(t)
+  const {deps, nobody, addApp, demand} = await setUpTwoFactorAuthOffice(t)
   await demand(['hr-head'])
   const volunteer = nobody.as((await person(deps)).cookie)
   const {cookie, accountId} = await person(deps, {roles: ['hr-officer']})

@@ -8,16 +8,16 @@ import {maxTokenNameLength, maxTokensPerAccount} from '#services/api/token.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {villager} from '../../support/damrongtham/centre.ts'
-import {linkOffice} from '../../support/damrongtham/links.ts'
+import {samplePetitioner} from '../../support/damrongtham/centre.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 import {setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
-import {factorOffice, generateTotpCode} from '../../support/services/mfa.ts'
-import {setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
+import {generateTotpCode, setUpTwoFactorAuthOffice} from '../../support/services/mfa.ts'
+import {setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 import {apiClientWithToken, createApiClient, defaultTokenInput} from '../../support/services/tokens.ts'
 
 const once = onceOf(test)
@@ -25,7 +25,7 @@ const officials = '/personnel/officials'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const province = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const province = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)
   async function as(...roles: Role[]) {
     const {cookie, accountId} = await person(deps, {roles, unitId: province, name: 'นางสมศรี ใจดี'})
@@ -66,7 +66,7 @@ test('the token form reports all errors at once, and the number of tokens per ac
 })
 
 once('creating a token requires recent reauthentication', async (t) => {
-  const {deps, owner, wait} = await factorOffice(t)
+  const {deps, owner, wait} = await setUpTwoFactorAuthOffice(t)
   const {client, key} = await owner(['hr-head'])
   const proof = '/sign-in/factor?to=%2Faccount%2Ftokens%2Fnew'
   wait(600)
@@ -79,7 +79,7 @@ once('creating a token requires recent reauthentication', async (t) => {
 
 once('the owner is notified of a new token by an email that contains neither its secret nor its name', async (t) => {
   const {deps, hr} = await office(t)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   await setConfirmedEmail(deps, hr.accountId, 'somsri@office.example')
   const {secret} = await createApiClient(hr)
   const mails = await smtp.deliver()
@@ -89,21 +89,24 @@ once('the owner is notified of a new token by an email that contains neither its
   t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${defaultTokenInput.name}`))
 })
 
-once('rejected API token requests are written to the traffic log, except requests for disciplinary case or complaint pages', async (t) => {
-  const {deps, hr} = await office(t)
-  const program = await createApiClient(hr)
-  const wrong = apiClientWithToken(hr, 'mukda_wrong')
-  for (const each of [program, wrong]) for (const path of ['/accounts', '/integrity', '/report']) await each.get(path)
-  await hr.post('/account/tokens', {}, {origin: 'http://elsewhere.invalid'})
-  await hr.post('/report', {}, {origin: ''})
-  await flushTrafficLog(deps)
-  t.deepEqual(await deps.db.selectFrom('trafficLine').select(['actor', 'status']).orderBy('id').execute(), [
-    {actor: 'นางสมศรี ใจดี', status: 201},
-    {actor: `นางสมศรี ใจดี (API: ${defaultTokenInput.name} #${program.id.slice(-6)})`, status: 403},
-    {actor: null, status: 401},
-    {actor: null, status: 403},
-  ])
-})
+once(
+  'rejected API token requests are written to the traffic log, except requests for disciplinary case or complaint pages',
+  async (t) => {
+    const {deps, hr} = await office(t)
+    const program = await createApiClient(hr)
+    const wrong = apiClientWithToken(hr, 'mukda_wrong')
+    for (const each of [program, wrong]) for (const path of ['/accounts', '/integrity', '/report']) await each.get(path)
+    await hr.post('/account/tokens', {}, {origin: 'http://elsewhere.invalid'})
+    await hr.post('/report', {}, {origin: ''})
+    await flushTrafficLog(deps)
+    t.deepEqual(await deps.db.selectFrom('trafficLine').select(['actor', 'status']).orderBy('id').execute(), [
+      {actor: 'นางสมศรี ใจดี', status: 201},
+      {actor: `นางสมศรี ใจดี (API: ${defaultTokenInput.name} #${program.id.slice(-6)})`, status: 403},
+      {actor: null, status: 401},
+      {actor: null, status: 403},
+    ])
+  },
+)
 
 quick(once)('the longest owner and token names together fit the trail’s 255-character actor name', (t) => {
   t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(maxTokenNameLength)}}).length, 255)
@@ -148,7 +151,7 @@ test('no token can access accounts, tokens, signatures, dockets or encrypted dat
 })
 
 test('a write by API token is recorded under the token’s name, and returns only a URL if the token may not read the resulting page', async (t) => {
-  const {deps, officer, matter} = await linkOffice(t)
+  const {deps, officer, matter} = await setUpReferralOffice(t)
   const program = await createApiClient(officer, {name: 'ตู้รับเรื่อง'})
   const {id, address: path} = await matter()
   const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
@@ -250,12 +253,12 @@ test('an agenda item about a disciplinary case is hidden from API tokens, even i
 })
 
 test('an agency’s API client can read its referral letter, but without the informant’s name', async (t) => {
-  const {sorted, contact} = await linkOffice(t)
+  const {sorted, contact} = await setUpReferralOffice(t)
   const {address: path} = await (await sorted({mayShare: 1})).sent()
   const program = await createApiClient(contact)
   for (const page of [path, `${path}/print`]) {
-    t.true((await contact.getJson(page)).text.includes(villager.name ?? '?'), page)
+    t.true((await contact.getJson(page)).text.includes(samplePetitioner.name ?? '?'), page)
     const {status, text} = await program.get(page)
-    t.deepEqual([status, text.includes(villager.name ?? '')], [200, false], page)
+    t.deepEqual([status, text.includes(samplePetitioner.name ?? '')], [200, false], page)
   }
 })

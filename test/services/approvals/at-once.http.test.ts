@@ -1,14 +1,14 @@
 import test from 'ava'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {
-  approvalOffice,
   postPaperSignature,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
 test('when two approvers decide concurrently, one succeeds, and the other sees who signed first and keeps their input', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
   const paper = await office.proposed()
@@ -32,7 +32,7 @@ test('when two approvers decide concurrently, one succeeds, and the other sees w
 })
 
 test('the JSON conflict response to a late signature names the first signer', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
   const paper = await office.proposed()
@@ -44,7 +44,7 @@ test('the JSON conflict response to a late signature names the first signer', as
 })
 
 test('recording a paper signature after an on-screen signature gives a conflict that keeps the front office’s input', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
@@ -66,7 +66,7 @@ test('recording a paper signature after an on-screen signature gives a conflict 
 })
 
 test('if someone else signs an approval step first, the late approver’s comment is carried into the form for the next step that they may sign', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const other = await office.staff('deputy-governor', 'รองผู้ว่าอีกคน')
   await office.mandate(deputy, {kind: 'acting-for'})
@@ -79,7 +79,7 @@ test('if someone else signs an approval step first, the late approver’s commen
 })
 
 test('a request whose source record changed after submission cannot be approved, but can be returned', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const paper = await office.proposed({amount: 50_000_00})
   const [row] = await office.deps.db.selectFrom('decision').select('subjectId').execute()
   office.bought.change(row?.subjectId ?? '', {amount: 90_000_00})

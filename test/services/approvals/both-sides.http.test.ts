@@ -1,8 +1,8 @@
 import test from 'ava'
-import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 test('a two-party document is approved when the second party signs', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   const paper = await office.proposed({route: 'sides'})
   const page = await readApprovalPage(head, paper)
@@ -15,7 +15,7 @@ test('a two-party document is approved when the second party signs', async (t) =
 })
 
 test('the submitter may sign for their own party, but no one may sign for both parties', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   await office.mandate(head, {kind: 'acting-for'})
   const paper = await office.proposed({by: head, route: 'sides'})
@@ -30,7 +30,7 @@ test('the submitter may sign for their own party, but no one may sign for both p
 })
 
 test('a party that declines to sign must give a reason, and the request is rejected', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   const paper = await office.proposed({route: 'sides'})
   t.is((await signRequestOnScreen(office, head, paper, {outcome: 'decline'})).status, 422)
@@ -39,7 +39,7 @@ test('a party that declines to sign must give a reason, and the request is rejec
 })
 
 test('the second party cannot sign a two-party document before the first, even if the first party has no known signer', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const paper = await office.proposed({route: 'sides'})
   t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'sign'})).status, 403)
 })

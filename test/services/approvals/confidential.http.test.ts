@@ -2,9 +2,9 @@ import test from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
 import {
-  approvalOffice,
   postPaperSignature,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
@@ -23,7 +23,7 @@ const strangers: (Role | null)[] = [
 ]
 
 test('an audit approval request looks non-existent to HR, the administrator and the agencies', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {chief, staff, home} = office
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1 ความลับของผู้ตรวจสอบ'})
   const sent = await chief.client.post(`${made.location}/proposal`, {route: 'deputy-governor', note: ''})
@@ -46,7 +46,7 @@ test('an audit approval request looks non-existent to HR, the administrator and 
 })
 
 test('the audit unit can read its own approval request, and the deputy governor can read it but not the unpublished record', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {chief, auditor, staff} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1 ความลับของผู้ตรวจสอบ'})
@@ -64,7 +64,7 @@ test('the audit unit can read its own approval request, and the deputy governor 
 })
 
 test('the front office sees a request’s title and route, but neither its content nor its printout', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {clerk, staff, governor} = office
   const front = await staff('front-office', 'หน้าห้อง')
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
@@ -88,7 +88,7 @@ test('the front office sees a request’s title and route, but neither its conte
 })
 
 test('only readers of a request can download its scan, and the trail records who did', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   await postPaperSignature(office, front, paper, {signer: office.governor, outcome: 'approve', signedOn: '15/1/2570'})

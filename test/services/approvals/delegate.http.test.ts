@@ -3,10 +3,10 @@ import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {
   type ApprovalOffice,
-  approvalOffice,
   loadLastSignatureLines,
   postPaperSignature,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
@@ -14,7 +14,7 @@ const agriculture = 'สำนักงานเกษตรจังหวั�
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 test('a delegate approves within the delegation order, and signs with their own position on the governor’s authority', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {matters: ['purchase'], limit: 500_000_00, agencies: [office.id(treasury)]})
   const paper = await office.proposed({unit: office.id(treasury), amount: 500_000_00})
@@ -32,7 +32,7 @@ test('a delegate approves within the delegation order, and signs with their own 
 })
 
 test('the signature block shows when the signer is acting for a head or acting in a vacant position', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const lines = async (kind: NewMandate['kind'], input: Partial<NewMandate>, route: string) => {
     const acting = await office.staff(null, 'นายสมชาย ใจดี')
     await office.confirmed(await office.mandate(acting, {kind, ...input}, await office.staff('front-office', 'หน้าห้อง')))
@@ -54,7 +54,7 @@ test('the signature block shows when the signer is acting for a head or acting i
 })
 
 test('a governor who also has an order to act for the governor signs as governor, not as acting governor', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const second = await office.staff('governor', 'ผู้ว่าคนใหม่')
   await office.mandate(second, {kind: 'acting-for'})
   const paper = await office.proposed()
@@ -83,7 +83,7 @@ async function cannotSign(t: ExecutionContext, office: ApprovalOffice, delegate:
 }
 
 test('a delegation gives no authority above its amount limit, for another document type or for another agency', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const unit = office.id(treasury)
   await office.mandate(delegate, {matters: ['purchase'], limit: 500_000_00, agencies: [unit]})
@@ -99,7 +99,7 @@ test('a delegation gives no authority above its amount limit, for another docume
 })
 
 test('a delegation that names several agencies covers each of them', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {agencies: [office.id(treasury), office.id(agriculture)]})
   for (const name of [treasury, agriculture]) await office.proposed({unit: office.id(name)})
@@ -108,7 +108,7 @@ test('a delegation that names several agencies covers each of them', async (t) =
 })
 
 test('a request without an amount is within any delegation’s amount limit', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {limit: 100})
   const paper = await office.proposed({amount: null})
@@ -116,7 +116,7 @@ test('a request without an amount is within any delegation’s amount limit', as
 })
 
 test('a delegation gives authority from its start date through its end date, and not outside that period', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const past = await office.staff(null, 'พ้นแล้ว')
   const coming = await office.staff(null, 'ยังไม่ถึง')
   await office.mandate(past, {toDay: '2027-01-14'})
@@ -130,7 +130,7 @@ test('a delegation gives authority from its start date through its end date, and
 })
 
 test('a delegate can still open the requests that they signed after the delegation has ended', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const order = await office.mandate(delegate)
   const signed = await office.proposed()

@@ -5,15 +5,15 @@ import type {TestResponse} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {planItemInput, postAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
 import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
-import {alertTexts} from '../../support/services/alerts.ts'
+import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {
-  approvalOffice,
   loadCurrentCaller,
   postPaperSignature,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
-import {paperSignatureActions} from '../../support/services/pen.ts'
+import {createPaperSignatureActions} from '../../support/services/pen.ts'
 import {requestIdFromPath, scan} from '../../support/services/pen-office.ts'
 
 const approve = {outcome: 'approve'}
@@ -27,7 +27,7 @@ const flashOf = async ({client, cookie}: Staff, {headers}: TestResponse) =>
   ).text
 
 async function changing(t: ExecutionContext) {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps, bought, clerk, governor} = office
   async function change(paper: string) {
     const {subjectId} = await deps.db
@@ -119,7 +119,7 @@ for (const isSecret of [false, true])
     t.is((await governor.client.post(amend, reason)).status, 403)
     await postAccepted(t, clerk, amend, reason)
     t.false(await hasTask(clerk))
-    t.is(String(await alertTexts(governor.client)).includes('ปิดงานแก้ไขเอกสาร'), !isSecret)
+    t.is(String(await readOpenAlertTexts(governor.client)).includes('ปิดงานแก้ไขเอกสาร'), !isSecret)
   })
 
 test('batch signing and the signing folder report requests that differ from their current records', async (t) => {
@@ -154,13 +154,13 @@ test('a plan’s paper approval can be withdrawn after holidays change, but a pa
       signer: governor,
       signedOn: '15/1/2570',
     })
-  const {takeBack} = paperSignatureActions(t, chief.client, returned, governor.accountId)
+  const {takeBack} = createPaperSignatureActions(t, chief.client, returned, governor.accountId)
   await sendBack()
   t.is(await takeBack(), 303)
   await confirmAsSecondPerson(governor.client, await sendBack())
   await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: 'ตรวจยานพาหนะ'}))
   t.is(await takeBack(), 409)
-  const pen = paperSignatureActions(t, chief.client, await office.propose(), governor.accountId)
+  const pen = createPaperSignatureActions(t, chief.client, await office.propose(), governor.accountId)
   await pen.record('approve', '15/1/2570', governor.client)
   await postAccepted(t, await office.staff('hr-head', 'บุคคล'), '/settings/holidays', {
     day: '10/11/2570',

@@ -4,10 +4,15 @@ import {parseSheet} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
-import {extractErrorFields, paperSigningOffice, requestIdFromPath, scan} from '../../support/services/pen-office.ts'
+import {
+  extractErrorFields,
+  requestIdFromPath,
+  scan,
+  setUpPaperSigningOffice,
+} from '../../support/services/pen-office.ts'
 
 async function folder(t: ExecutionContext) {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const papers = [await office.waiting(), await office.waiting({route: 'long', matter: 'hiring'})]
   const query = papers.map((paper) => `papers=${requestIdFromPath(paper)}`).join('&')
   const signed = {

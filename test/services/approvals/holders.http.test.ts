@@ -2,12 +2,12 @@ import test from 'ava'
 import type {Office} from '#core'
 import {listDocumentSigners} from '#services/approvals'
 import {loadLastSignatureLines, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {extractErrorFields, paperSigningOffice, scan} from '../../support/services/pen-office.ts'
+import {extractErrorFields, scan, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 
 const approved = {outcome: 'approve', signedOn: '12/1/2570'}
 
 test('only the governor, deputy governors, the Chief of the Provincial Office and unit heads are found as signers by position', async (t) => {
-  const {deps, id, home, holder} = await paperSigningOffice(t)
+  const {deps, id, home, holder} = await setUpPaperSigningOffice(t)
   const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
   await holder('รองหนึ่ง', 'รองผู้ว่าราชการจังหวัด', id('จังหวัดมุกดาหาร'), {positionType: 'บริหาร'})
   await holder('รองเก่า', 'รองผู้ว่าราชการจังหวัด', home, {status: 'พ้นจากราชการ'})
@@ -26,7 +26,7 @@ test('only the governor, deputy governors, the Chief of the Provincial Office an
 })
 
 test('a request waits for an approver who has no account, and several paper signatures are recorded in one form', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const {clerk, chiefId, governorId} = office
   const paper = await office.waiting({route: 'long'})
   t.regex((await readApprovalPage(clerk, paper)).steps[1].waits, /นายสมศรี ใจดี ลงนามบนกระดาษ/)
@@ -54,7 +54,7 @@ test('a request waits for an approver who has no account, and several paper sign
 })
 
 test('an approver known only by position, whose account has no role, sees signatures recorded in their name and cannot approve their own request', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const own = await office.staff(null, 'บัญชีของผู้ว่า', {officialId: office.governorId})
   await t.throwsAsync(office.proposed({by: own}))
   const paper = await office.waiting()
@@ -63,7 +63,7 @@ test('an approver known only by position, whose account has no role, sees signat
 })
 
 test('an unregistered signer can be entered by name with a scan, but must not be the submitter, the recorder or a listed signer', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
   const typed = {...approved, signer: 'typed', signerName: 'นางมาลี มั่นคง', signerCapacity: 'acting-for'}
@@ -80,7 +80,7 @@ test('an unregistered signer can be entered by name with a scan, but must not be
 })
 
 test('a manually entered signer is suggested again only to users who can see a request with that signature', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const stranger = await office.staff(null, 'ผู้เสนออื่น')
   const signerName = 'นางมาลี มั่นคง'
@@ -101,7 +101,7 @@ test('a manually entered signer is suggested again only to users who can see a r
 })
 
 test('a mistyped signer is no longer suggested once the signature is withdrawn', async (t) => {
-  const {clerk, waiting, record, versionOf} = await paperSigningOffice(t)
+  const {clerk, waiting, record, versionOf} = await setUpPaperSigningOffice(t)
   const paper = await waiting({route: 'long'})
   const next = await waiting({route: 'long'})
   await record(paper, {signer: 'typed', signerName: 'นางมาลี มั่นคว', outcome: 'agree', signedOn: '12/1/2570'})
@@ -112,7 +112,7 @@ test('a mistyped signer is no longer suggested once the signature is withdrawn',
 })
 
 test('two people without accounts can sign for the two parties, but one person cannot sign for both', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const paper = await office.waiting({route: 'sides'})
   const sides = {
     signer: office.chiefId,
@@ -128,7 +128,7 @@ test('two people without accounts can sign for the two parties, but one person c
 })
 
 test('the front office can record a signature without a scan, and the front office or the submitter can add the scan later', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
   t.is((await front.client.upload(`${paper}/scans`, {}, scan)).status, 403, 'nothing is signed yet')
@@ -146,7 +146,7 @@ test('the front office can record a signature without a scan, and the front offi
 })
 
 test('a wrongly recorded signature can be withdrawn with a reason, unless an on-screen signature followed it', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const {clerk, chiefId} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.waiting({route: 'long'})
@@ -177,7 +177,7 @@ test('a wrongly recorded signature can be withdrawn with a reason, unless an on-
 })
 
 test('the governor named in the personnel register is suggested as the signer of an order that assigns a role', async (t) => {
-  const {deps, staff} = await paperSigningOffice(t)
+  const {deps, staff} = await setUpPaperSigningOffice(t)
   const hr = await staff('hr-head', 'หัวหน้างานบุคคล')
   const waiting = await staff('chief-auditor', 'ผู้รอยืนยัน')
   const ofWaiting = deps.db.updateTable('roleGrant').where('role', '=', 'chief-auditor')

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {approvalOffice, readApprovalPage} from '../../support/services/paper-office.ts'
+import {readApprovalPage, setUpApprovalOffice} from '../../support/services/paper-office.ts'
 
 test('a memorandum’s letterhead names its unit, together with the parent office if the unit is a group', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {id, clerk, proposed} = office
   const heads = {
     สำนักงานคลังจังหวัดมุกดาหาร: 'สำนักงานคลังจังหวัดมุกดาหาร',

@@ -6,14 +6,14 @@ import {storeFile} from '#services/files'
 import {changeSettings} from '#services/settings'
 import {consoleCaller} from '../../support/console.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {approvalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/1450'
 
 test('a decided memorandum keeps its emblem, telephone number and digit style when settings change, but a pending one is updated', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps, clerk, governor, proposed} = office
   const decided = await proposed()
   const open = await proposed()
@@ -32,7 +32,7 @@ test('a decided memorandum keeps its emblem, telephone number and digit style wh
 })
 
 test('the submitter can give a decided memorandum its document number, which is erased when the underlying record is destroyed', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps, clerk, governor, proposed} = office
   const request = await proposed()
   await signRequestOnScreen(office, governor, request, {outcome: 'approve'})
@@ -49,7 +49,7 @@ test('the submitter can give a decided memorandum its document number, which is 
 })
 
 test('a number already used by another memorandum needs confirmation, but saving a memorandum’s own number again does not', async (t) => {
-  const {clerk, proposed} = await approvalOffice(t)
+  const {clerk, proposed} = await setUpApprovalOffice(t)
   const send = async (request: string) => {
     const {form} = (await clerk.client.getJson(`${request}/number`)).json()
     return clerk.client.post(`${request}/number`, {
@@ -66,7 +66,7 @@ test('a number already used by another memorandum needs confirmation, but saving
 })
 
 test('a submitter without a personnel file signs with their role’s title, under the Provincial Office’s letterhead', async (t) => {
-  const {id, staff, governor, proposed} = await approvalOffice(t)
+  const {id, staff, governor, proposed} = await setUpApprovalOffice(t)
   const request = await proposed({by: await staff('hr-head', 'นางมาลี ศรีมุกดา'), unit: id('จังหวัดมุกดาหาร')})
   t.regex(
     await printedText(governor.client, `${request}/print`),

@@ -1,17 +1,17 @@
 import test from 'ava'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {
-  approvalOffice,
   loadLastSignatureLines,
   postPaperSignature,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
 const pdf = {name: 'ใบสั่งการ.pdf', bytes: sampleFileBytes.pdf}
 
 test('a paper signature entered by the front office takes effect on its signing date, and the audit trail names who entered it and who signed', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   await office.deps.db.updateTable('decision').set({proposedOn: '2027-01-08'}).execute()
@@ -38,7 +38,7 @@ test('a paper signature entered by the front office takes effect on its signing 
 })
 
 test('a signing date in the future, or before the request reached that approver, is rejected', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
@@ -60,7 +60,7 @@ test('a signing date in the future, or before the request reached that approver,
 })
 
 test('a paper signer must have had authority on the signing date, including under a mandate that has since expired', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   const order = await office.mandate(acting, {kind: 'acting-for', fromDay: '2027-01-11', toDay: '2027-01-13'})
@@ -87,7 +87,7 @@ test('a paper signer must have had authority on the signing date, including unde
 })
 
 test('a delegation that is ended today remains valid for a paper signature dated yesterday', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const order = await office.mandate(delegate)
@@ -100,7 +100,7 @@ test('a delegation that is ended today remains valid for a paper signature dated
 })
 
 test('an oversized scan or an executable named .pdf is rejected, and nothing is recorded', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   const pen = {signer: office.governor, outcome: 'reject', words: 'ไม่จำเป็น', signedOn: '15/1/2570'}
@@ -125,7 +125,7 @@ test('an oversized scan or an executable named .pdf is rejected, and nothing is 
 })
 
 test('submitting the same paper signature twice stores one signature and one scan', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   const {submission} = (await readApprovalPage(front, `${paper}/paper`)).form
@@ -136,7 +136,7 @@ test('submitting the same paper signature twice stores one signature and one sca
 })
 
 test('the front office can record signatures but not decide, and an approver cannot record a paper signature', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   t.is((await signRequestOnScreen(office, front, paper, {outcome: 'approve'})).status, 403)

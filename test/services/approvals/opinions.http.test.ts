@@ -1,9 +1,9 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 test('a deputy gives an opinion and then the governor decides, each seeing the request in their inbox in turn', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {governor, staff, bought} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
@@ -28,7 +28,7 @@ test('a deputy gives an opinion and then the governor decides, each seeing the r
 })
 
 test('a deputy who disagrees must give a reason, and the request still goes on to the governor', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
   const silent = await signRequestOnScreen(office, deputy, paper, {outcome: 'disagree'})
@@ -42,7 +42,7 @@ test('a deputy who disagrees must give a reason, and the request still goes on t
 })
 
 test('a rejection requires a reason and closes the request to further signatures', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const paper = await office.proposed()
   t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'reject'})).status, 422)
   t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
@@ -52,7 +52,7 @@ test('a rejection requires a reason and closes the request to further signatures
 })
 
 test('submitting the signature form twice records one signature', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for', position: 'รองผู้ว่าราชการจังหวัด'})
   const paper = await office.proposed({route: 'deputy'})
@@ -73,7 +73,7 @@ test('submitting the signature form twice records one signature', async (t) => {
 })
 
 test('the JSON signature endpoint returns field errors on failure and the updated request on success', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {client} = office.governor
   const paper = await office.proposed()
   const refused = await client.postJson(`${paper}/signature`, {outcome: 'return', version: 1})
@@ -87,7 +87,7 @@ test('the JSON signature endpoint returns field errors on failure and the update
 })
 
 test('only the submitter can recall a request, with a reason, after which it cannot be signed', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {clerk, governor, chief} = office
   const paper = await office.proposed()
   const back = (who: typeof clerk, reason: string, version = '1') =>
@@ -106,7 +106,7 @@ test('only the submitter can recall a request, with a reason, after which it can
 })
 
 test('the trail records each approval action with its actor and on whose behalf, and passes verification', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for', position: 'รองผู้ว่าราชการจังหวัดมุกดาหาร'})
   const paper = await office.proposed({route: 'deputy'})

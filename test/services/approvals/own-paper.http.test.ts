@@ -1,13 +1,13 @@
 import test from 'ava'
 import {
-  approvalOffice,
   postPaperSignature,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
 test('a deputy cannot sign their own request, either as deputy or when acting for the governor', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for'})
   const paper = await office.proposed({by: deputy, route: 'deputy'})
@@ -22,14 +22,14 @@ test('a deputy cannot sign their own request, either as deputy or when acting fo
 })
 
 test('a request cannot be submitted if its submitter is the only possible approver', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const error = await t.throwsAsync(office.proposed({by: office.governor}))
   t.regex(String(error), /invalid/)
   t.is((await office.deps.db.selectFrom('decision').select('id').execute()).length, 0)
 })
 
 test('a submitter needs a scan to record the decision on their own request, and cannot be recorded as its signer', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const signedOn = '15/1/2570'
   const own = await office.proposed({by: front})

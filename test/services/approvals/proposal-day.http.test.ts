@@ -5,11 +5,11 @@ import {
   planItemInput,
   postAccepted,
   readPageJson,
-  returnInput,
+  returnForRevisionInput,
   setUpAuditPlanning,
 } from '../../support/audit/audit-plans.ts'
 import {engagementReadyForReport} from '../../support/audit/reports.ts'
-import {approvalOffice, postPaperSignature} from '../../support/services/paper-office.ts'
+import {postPaperSignature, setUpApprovalOffice} from '../../support/services/paper-office.ts'
 
 const reason = 'เสนอเป็นกระดาษไปก่อน'
 
@@ -28,7 +28,13 @@ test('a request uses the entered submission date, unless that is in the future o
   t.regex((await readPageJson(chief, request)).lead, /เมื่อ 5 มกราคม พ.ศ. 2570 \(บันทึกเข้าระบบเมื่อ 15 มกราคม พ.ศ. 2570/)
   t.like((await readPageJson(auditor, '/recorded-later')).items, [{doneOn: '2027-01-05', recordedOn: '2027-01-15'}])
   t.is(
-    (await postPaperSignature(office, chief, request, {...returnInput, signer: governor, signedOn: '8/1/2570'})).status,
+    (
+      await postPaperSignature(office, chief, request, {
+        ...returnForRevisionInput,
+        signer: governor,
+        signedOn: '8/1/2570',
+      })
+    ).status,
     303,
   )
   t.deepEqual(await refusedFields(chief, form, {proposedOn: '7/1/2570'}), ['proposedOn'])
@@ -36,7 +42,7 @@ test('a request uses the entered submission date, unless that is in the future o
 })
 
 test('a signature dated before the request’s submission is accepted once the submitting office corrects the submission date', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {clerk, governor} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const request = await office.proposed({route: 'deputy'})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const labels = async (who: Parameters<typeof readApprovalPage>[0], paper: string) =>
   (await readApprovalPage(who, paper)).steps.map(
@@ -7,7 +7,7 @@ const labels = async (who: Parameters<typeof readApprovalPage>[0], paper: string
   )
 
 test('returning a request to its submitter with a reason closes it and gives the submitter a task to revise it', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const paper = await office.proposed()
   const bare = await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', words: 'แก้วันที่'})
   t.is(bare.status, 422, 'to whom must be said')
@@ -23,7 +23,7 @@ test('returning a request to its submitter with a reason closes it and gives the
 })
 
 test('a request returned to the deputy starts a new round with the deputy and then the governor', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {governor, staff} = office
   const head = await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   const unitHead = await staff('unit-head', 'หัวหน้ากลุ่ม', {unitId: office.home})
@@ -61,7 +61,7 @@ test('a request returned to the deputy starts a new round with the deputy and th
 })
 
 test('a request cannot be returned to a later step, the current step or an invalid step', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
   for (const returnTo of ['1', '2', '-1', 'x', '0.5', ''])
@@ -73,7 +73,7 @@ test('a request cannot be returned to a later step, the current step or an inval
 })
 
 test('returning a request to a step that no longer has a signer is rejected with an explanation', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
   await signRequestOnScreen(office, deputy, paper, {outcome: 'agree'})

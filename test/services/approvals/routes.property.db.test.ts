@@ -12,7 +12,7 @@ import {
   submitForApproval,
 } from '#services/approvals'
 import {recallRequest} from '#services/approvals/decision.actions.ts'
-import {currentRound} from '#services/approvals/decision.ts'
+import {listLatestApprovalSteps} from '#services/approvals/decision.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
 import {createFakePurchases} from '../../support/audit/purchases.ts'
@@ -160,7 +160,7 @@ async function holdsStill(deps: Deps, id: string): Promise<void> {
 
 function problemOf(decision: DecisionTable, steps: DecisionStepTable[]): string | null {
   const at = steps.filter(({state}) => state === 'current')
-  const last = currentRound(steps)
+  const last = listLatestApprovalSteps(steps)
   const end = last.at(-1)
   if (at.length !== (decision.state === 'open' ? 1 : 0)) return `${decision.state}, at ${at.length} offices`
   if (decision.state !== 'open' && steps.some(({state}) => state === 'coming')) return 'ended with offices to come'

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {countQueries} from '../../support/queries.ts'
-import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const idOf = (paper: string) => paper.split('/').at(-1) ?? ''
 
@@ -12,7 +12,7 @@ const signMany = ({client}: Staff, papers: string[], submission = newId()) =>
 type Item = {id: string; read: boolean}
 
 test('batch signing signs only the requests that the approver has opened', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {governor} = office
   const papers = [await office.proposed(), await office.proposed(), await office.proposed()]
   for (const paper of papers.slice(0, 2)) await governor.client.get(paper)
@@ -29,7 +29,7 @@ test('batch signing signs only the requests that the approver has opened', async
 })
 
 test('in batch signing, a request whose record has changed does not block the others', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {governor} = office
   const papers = [await office.proposed(), await office.proposed(), await office.proposed()]
   for (const paper of papers) await governor.client.get(paper)
@@ -52,7 +52,7 @@ const saidBy = (headers: Headers) =>
   (headers.getSetCookie().find((each) => each.startsWith('mukda_said')) ?? '').split(';')[0]
 
 test('a batch submitted twice signs only once, even if the same person may sign the next step', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for'})
   const papers = [await office.proposed({route: 'deputy'}), await office.proposed({route: 'deputy'})]
@@ -68,7 +68,7 @@ test('a batch submitted twice signs only once, even if the same person may sign 
 })
 
 test('a request that comes back with a new opinion must be opened again before batch signing', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {governor} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
@@ -84,7 +84,7 @@ test('a request that comes back with a new opinion must be opened again before b
 })
 
 test('batch signing does nothing when no request is selected or the user is not the approver', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const paper = await office.proposed()
   await office.governor.client.get(paper)
   for (const who of [office.chief, office.clerk]) t.is((await signMany(who, [paper])).status, 303)
@@ -97,7 +97,7 @@ test('batch signing does nothing when no request is selected or the user is not 
 })
 
 test('approval lists run the same number of queries however many requests there are', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const queries = countQueries(office.deps)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const asked = async (path: string) => {
@@ -119,7 +119,7 @@ test('approval lists run the same number of queries however many requests there 
 })
 
 test('the list of signed requests is sorted by signing time, latest first', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const first = await office.proposed()
   const second = await office.proposed()
   const third = await office.proposed()
@@ -132,7 +132,7 @@ test('the list of signed requests is sorted by signing time, latest first', asyn
 })
 
 test('paging through the list of signed requests returns each request exactly once', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const papers: string[] = []
   for (let count = 0; count < 53; count++) papers.push(await office.proposed())
   for (const paper of papers.toReversed())
@@ -147,7 +147,7 @@ test('paging through the list of signed requests returns each request exactly on
 })
 
 test('paging through the inbox and the front office’s list returns each request once, oldest first', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const papers: string[] = []
   for (let count = 0; count < 53; count++) papers.push(await office.proposed())
@@ -180,7 +180,7 @@ test('paging through the inbox and the front office’s list returns each reques
 })
 
 test('after signing, the page links to the approver’s oldest pending request', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {governor} = office
   const [first = '', second = ''] = [await office.proposed(), await office.proposed()]
   t.is((await readApprovalPage(governor, first)).next, null, 'it waits itself')

@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {paperApprovalInput, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {postAccepted} from '../../support/audit/audit-plans.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
-import {extractErrorFields, paperSigningOffice} from '../../support/services/pen-office.ts'
+import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/88'
 
 async function draftedCharter(t: ExecutionContext) {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const charter = await postAccepted(t, office.auditor, '/audit/charter', {text: 'กฎบัตร'})
   const print = `${charter}/print`
   const scanFor = async ({client}: Staff) => /href="(\/files\/\w+)"/.exec((await client.get(print)).text)?.[1]
@@ -48,7 +48,7 @@ test('withdrawing a wrongly entered paper signature also removes the document nu
 
 test('entering an approval that was signed on paper adds its number and scan to the archived document, also after the entry is corrected', async (t) => {
   const {deps, chief, charter, print, scanFor} = await draftedCharter(t)
-  const paper = {...approvedOnPaper, signer: 'นายวิชัย ใจดี'}
+  const paper = {...paperApprovalInput, signer: 'นายวิชัย ใจดี'}
   t.is((await submitWithScan(chief.client, `${charter}/from-paper`, paper)).status, 303)
   t.true((await printedText(chief.client, print)).includes(paper.paperNumber))
   const {id} = await deps.db.selectFrom('paperRecord').select('id').where('fromPaper', '=', 1).executeTakeFirstOrThrow()
@@ -73,7 +73,7 @@ test('a document number entered while approval is pending appears on the archive
 })
 
 test('a request without an archived document asks for neither a number nor the signer’s changes', async (t) => {
-  const {clerk, waiting} = await paperSigningOffice(t)
+  const {clerk, waiting} = await setUpPaperSigningOffice(t)
   const {text} = await clerk.client.get(`${await waiting()}/paper`)
   t.regex(text, /name="scan"/)
   t.notRegex(text, /name="(letter|signerChanges)"/)

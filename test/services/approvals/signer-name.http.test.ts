@@ -1,15 +1,15 @@
 import test from 'ava'
 import {accountById} from '#services/accounts'
-import {findOfficeHolderName, loadUnitHeadAuthority} from '#services/approvals'
+import {findOfficeHolderName, loadUnitHeadSigningPolicy} from '#services/approvals'
 import {identifySigner} from '#services/from-paper'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {loadLastSignatureLines, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {extractErrorFields, paperSigningOffice} from '../../support/services/pen-office.ts'
+import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 for (const foundBy of ['post', 'role'])
   test(`a governor identified by ${foundBy} is accepted as a signer only for dates before retirement`, async (t) => {
-    const {deps, home, clerk, staff, governorId, waiting, record} = await paperSigningOffice(t)
+    const {deps, home, clerk, staff, governorId, waiting, record} = await setUpPaperSigningOffice(t)
     const account = foundBy === 'role' ? await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId}) : null
     await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', governorId).execute()
     t.is(await findOfficeHolderName(deps, deps.db, 'governor', home, '2027-01-11'), 'นายวิชัย ใจดี')
@@ -22,7 +22,7 @@ for (const foundBy of ['post', 'role'])
   })
 
 test('a governor past the recorded retirement date cannot sign on screen, despite an active role, until the personnel file is corrected', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const {deps, staff, governorId, waiting} = office
   const governor = await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId})
   const request = await waiting()
@@ -38,12 +38,12 @@ test('a governor past the recorded retirement date cannot sign on screen, despit
 })
 
 test('an agency head’s name is rejected as a signer from the retirement date', async (t) => {
-  const {deps, id, clerk, holder} = await paperSigningOffice(t)
+  const {deps, id, clerk, holder} = await setUpPaperSigningOffice(t)
   const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const headId = await holder('สิทธิชัย', 'คลังจังหวัด', treasury)
   await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', headId).execute()
   const typing = {...deps, actor: clerk.caller.actor}
-  const power = await loadUnitHeadAuthority(typing, treasury, 'purchase')
+  const power = await loadUnitHeadSigningPolicy(typing, treasury, 'purchase')
   t.like(await identifySigner(typing, power, 'นายสิทธิชัย ใจดี', '2027-01-11'), {holder: {officialId: headId}})
   t.like(await identifySigner(typing, power, 'นายสิทธิชัย ใจดี', '2027-01-12'), {
     problem: {key: 'paperRecord.signer.departed'},
@@ -51,7 +51,7 @@ test('an agency head’s name is rejected as a signer from the retirement date',
 })
 
 test('a renamed official signs with the new name, and earlier signatures keep the old name', async (t) => {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const {staff, governorId, waiting, record} = office
   const governor = await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId})
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
@@ -74,7 +74,7 @@ test('a renamed official signs with the new name, and earlier signatures keep th
 })
 
 test('an account takes its personnel file’s name after the upgrade job runs, and when it is linked to a file', async (t) => {
-  const {deps, staff, clerk, governorId, chiefId} = await paperSigningOffice(t)
+  const {deps, staff, clerk, governorId, chiefId} = await setUpPaperSigningOffice(t)
   const {client: admin} = await staff('administrator', 'ผู้ดูแล', {unitId: null})
   const outdated = await staff(null, 'ชื่อเดิม', {officialId: governorId})
   const nameOf = async ({accountId}: typeof clerk) => (await accountById(deps.db, accountId))?.name

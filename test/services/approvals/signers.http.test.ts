@@ -9,14 +9,14 @@ import {formatDay} from '#thai'
 import {absenceRulePath, setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {auditUnitWithDraftPlan, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {giveOrdersInput, postAccepted} from '../../support/audit/audit-plans.ts'
+import {scan, setUpAuditUnitWithDraftPlan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {instructionDecisionInput, postAccepted} from '../../support/audit/audit-plans.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
 import {clientForAccountId} from '../../support/people.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {extractFieldError, hrPaperOffice} from '../../support/personnel/hr-papers.ts'
+import {extractFieldError, setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 /** Sets up an office with a pending approval request of the document type `matter`. */
@@ -57,14 +57,14 @@ const again =
 
 const offices: Record<string, Office> = {
   async 'agreement-closing'(t) {
-    const {deps, agreement, send, post, account, governor} = await hrPaperOffice(t)
+    const {deps, agreement, send, post, account, governor} = await setUpHrOfficeForPaperEntry(t)
     await account('governor', governor)
     await send(`${await agreement({fiscalYear: '2569'})}/from-paper`, {doneOn: '15/10/2568'})
     await post(`${await post('/agreements/closings/new?year=2569', {})}/proposal`, {route: 'governor'})
     return deps
   },
   async 'annual-audit-plan'(t) {
-    const {deps, chief, plan} = await auditUnitWithDraftPlan(t)
+    const {deps, chief, plan} = await setUpAuditUnitWithDraftPlan(t)
     await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
     return deps
   },
@@ -89,14 +89,14 @@ const offices: Record<string, Office> = {
       what: 'ให้เรียกเงินคืน',
       byWhen: '',
     })
-    await postAccepted(t, office.governor, `${await office.sendsUp()}/signature`, giveOrdersInput)
+    await postAccepted(t, office.governor, `${await office.sendsUp()}/signature`, instructionDecisionInput)
     await postAccepted(t, office.chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
     return office.deps
   },
   'gift-policy': again('giftPolicy'),
   'long-term-audit-plan': again('longTermAuditPlan'),
   async 'performance-agreement'(t) {
-    const {deps, agreement, send, account, governor} = await hrPaperOffice(t)
+    const {deps, agreement, send, account, governor} = await setUpHrOfficeForPaperEntry(t)
     await account('governor', governor)
     await send(`${await agreement()}/proposal`, {}, [])
     return deps

@@ -5,13 +5,13 @@ import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {loadCurrentCaller, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {paperSigningOffice, requestIdFromPath, scan} from '../../support/services/pen-office.ts'
+import {requestIdFromPath, scan, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 
 const pay = /31,230/
 
 /** The head of HR has proposed an order about one official. */
 async function proposedOrder(t: ExecutionContext, {route = 'governor', showsPay = true} = {}) {
-  const office = await paperSigningOffice(t)
+  const office = await setUpPaperSigningOffice(t)
   const as = (role: Role) => office.staff(role, `ผู้ใช้ ${role}`, {unitId: office.id('จังหวัดมุกดาหาร')})
   const hr = await as('hr-head')
   const head = await as('head-of-office')
@@ -50,7 +50,7 @@ test('access to a pending approval request passes from the former head of HR to 
 })
 
 test('a new chief auditor can recall the predecessor’s request to approve the charter, but an auditor and the former chief cannot', async (t) => {
-  const {deps, chief, auditor, staff} = await paperSigningOffice(t)
+  const {deps, chief, auditor, staff} = await setUpPaperSigningOffice(t)
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1'})
   const {location} = await chief.client.post(`${made.location}/proposal`, {route: 'governor', note: ''})
   await endRoles(deps, chief.accountId)

@@ -4,9 +4,9 @@ import type {FormModel} from '#web'
 import type {TestResponse} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {
-  approvedOnPaper,
-  auditUnitWithDraftPlan,
-  readPaperActs,
+  paperApprovalInput,
+  readActionsSignedOnPaper,
+  setUpAuditUnitWithDraftPlan,
   submitWithScan,
 } from '../../support/audit/audit-paper.ts'
 import {planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
@@ -27,7 +27,7 @@ const correctionReason = 'พิมพ์ไม่ตรงกับกระด
 
 /** Returns the URL of the first correction form on the record's page that matches `address`. */
 async function partOf({client}: Staff, record: string, address: RegExp): Promise<string> {
-  const parts = (await readPaperActs(client, record)).flatMap((mark) => mark.parts)
+  const parts = (await readActionsSignedOnPaper(client, record)).flatMap((mark) => mark.parts)
   return parts.find(({href}) => address.test(href))?.href ?? ''
 }
 
@@ -51,9 +51,9 @@ async function submit(who: Staff, path: string, typed: Typed = {}) {
 }
 
 test('a correction to an item of a plan approved on paper applies once a second person verifies it, and leaves the plan’s dates unchanged', async (t) => {
-  const {plan, chief, auditor, governor, staff, record, deps} = await auditUnitWithDraftPlan(t)
+  const {plan, chief, auditor, governor, staff, record, deps} = await setUpAuditUnitWithDraftPlan(t)
   const days = {riskAssessedOn: '20/8/2569', publishedOn: '28/9/2569', publishedLetter: 'ว 42'}
-  await record(`${plan}/from-paper`, {...approvedOnPaper, ...days})
+  await record(`${plan}/from-paper`, {...paperApprovalInput, ...days})
   const second = await staff('hr-head', 'ผู้ตรวจเทียบ')
   const before = await readPageJson(chief, plan)
   const what = 'เงินทดรองราชการ'
@@ -74,11 +74,11 @@ test('a correction to an item of a plan approved on paper applies once a second 
 })
 
 test('every part of a plan approved on paper can be corrected, as long as the plan keeps one item and has its scan', async (t) => {
-  const office = await auditUnitWithDraftPlan(t)
+  const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, agency, staff, record, mark, deps} = office
   const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
   await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
-  await record(`${plan}/from-paper`, approvedOnPaper)
+  await record(`${plan}/from-paper`, paperApprovalInput)
   const {client} = await staff('hr-head', 'ผู้ตรวจเทียบ')
   t.regex((await correct(chief, plan, /removal$/)).text, /อย่างน้อยหนึ่งรายการ/)
   await confirmAsSecondPerson(client, await correct(chief, plan, /new$/, {...planItemInput(office), what: 'พัสดุ'}))
@@ -89,16 +89,16 @@ test('every part of a plan approved on paper can be corrected, as long as the pl
   t.like(await readPageJson(chief, plan), {items: [{what: 'พัสดุ'}], leftOut: [{reason: 'ตรวจปีหน้า'}]})
   t.like(await deps.db.selectFrom('planEdition').selectAll().execute(), [{reserveDays: 7, earlierOn: null}])
   const approval = await mark(plan, 'อนุมัติ')
-  const noScan = {...approvedOnPaper, wrongScans: approval.scans[0]?.id ?? '', reason: 'แนบผิด'}
+  const noScan = {...paperApprovalInput, wrongScans: approval.scans[0]?.id ?? '', reason: 'แนบผิด'}
   await confirmAsSecondPerson(client, await submitWithScan(chief.client, approval.correct, noScan, []))
   t.regex((await correct(chief, plan, /edit$/, {what: 'อื่น'})).text, /ไม่มีไฟล์สแกน/)
 })
 
 test('a plan version signed in Mukda cannot be corrected, even if the previous version was approved on paper', async (t) => {
-  const office = await auditUnitWithDraftPlan(t)
+  const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, governor, record} = office
   const add = (path: string) => chief.client.post(`${plan}/${path}`, {...planItemInput(office), correctionReason})
-  await record(`${plan}/from-paper`, approvedOnPaper)
+  await record(`${plan}/from-paper`, paperApprovalInput)
   t.is((await add('items')).status, 409, 'the form of the draft stays shut')
   const waiting = await add('correction/items/new')
   t.true(isAwaitingVerification(waiting))
@@ -111,7 +111,7 @@ test('a plan version signed in Mukda cannot be corrected, even if the previous v
 })
 
 test('a long-term plan approved on paper can be corrected until an annual plan cites it', async (t) => {
-  const {chief, agency, staff, record} = await auditUnitWithDraftPlan(t)
+  const {chief, agency, staff, record} = await setUpAuditUnitWithDraftPlan(t)
   const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2569',
     toYear: '2573',
@@ -119,7 +119,7 @@ test('a long-term plan approved on paper can be corrected until an annual plan c
   })
   const audit = {what: 'การเงิน', agencyId: agency, kind: 'financial', years: '2570'}
   await postAccepted(t, chief, `${plan}/items`, audit)
-  await record(`${plan}/from-paper`, approvedOnPaper)
+  await record(`${plan}/from-paper`, paperApprovalInput)
   const {client} = await staff('hr-head', 'ผู้ตรวจเทียบ')
   await confirmAsSecondPerson(client, await correct(chief, plan, /correction\/edit$/, {strategy: 'ตามความเสี่ยง'}))
   await confirmAsSecondPerson(client, await correct(chief, plan, /new$/, audit))
@@ -180,10 +180,10 @@ test('the person who verifies a correction also sees changed fields that the doc
 })
 
 test('the verification page for an item’s removal names that item, and not the renumbered items after it', async (t) => {
-  const office = await auditUnitWithDraftPlan(t)
+  const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, governor, record} = office
   await postAccepted(t, chief, `${plan}/items`, {...planItemInput(office), what: 'ยานพาหนะ'})
-  await record(`${plan}/from-paper`, approvedOnPaper)
+  await record(`${plan}/from-paper`, paperApprovalInput)
   const answer = await correct(chief, plan, /removal$/)
   t.regex((await readPageJson(governor, answer.location ?? '')).title, /แก้ข้อความที่คัดลอกผิด/)
   t.regex(await factsOf(governor, answer), /ลบรายการที่ 1/)
@@ -211,8 +211,8 @@ test('a correction that changes nothing, or removes a period with results, is re
 
 test('the official responsible for a performance agreement needs a second person’s confirmation to replace the scan that HR attached', async (t) => {
   const {hr, head, governor, path} = await agreementFromPaper(t)
-  const scan = async () => (await readPaperActs(hr.client, path))[0]?.scans[0]?.id ?? ''
-  const [mark] = await readPaperActs(hr.client, path)
+  const scan = async () => (await readActionsSignedOnPaper(hr.client, path))[0]?.scans[0]?.id ?? ''
+  const [mark] = await readActionsSignedOnPaper(hr.client, path)
   const replace = async ({client}: Staff) =>
     submitWithScan(client, mark?.correct ?? '', {...signature, wrongScans: await scan(), reason: 'แนบผิด'})
   t.is((await replace(hr)).location, path)
@@ -272,7 +272,7 @@ test('a withdrawn amendment and a returned progress report do not prevent correc
   await refused()
   await accepted('reports/6/reopening', {reason: 'ทบทวน'})
   t.is((await correct(hr, path, /indicators/, {target1: '60'})).location, path)
-  const [mark] = await readPaperActs(hr.client, path)
+  const [mark] = await readActionsSignedOnPaper(hr.client, path)
   t.is((await submitWithScan(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])).location, path)
   t.is((await hr.client.get(path)).status, 200)
   t.is((await record()).location, path)
@@ -281,7 +281,7 @@ test('a withdrawn amendment and a returned progress report do not prevent correc
 
 test('withdrawing an agreement and recording it again with other targets recalculates its score', async (t) => {
   const {hr, path, record, score} = await agreementFromPaper(t)
-  const [mark] = await readPaperActs(hr.client, path)
+  const [mark] = await readActionsSignedOnPaper(hr.client, path)
   await submitWithScan(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])
   const typed = {...agreementIndicatorInputs[0], target4: '82', target5: '85', version: '1'}
   await postExpectingRedirect(t, hr.client, (await readAgreementPage(hr, path)).indicators[0].href, typed)

@@ -6,11 +6,11 @@ import {serve} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
-import {earlyFormats, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {earlyFormats, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 for (const format of earlyFormats)
   test(`format ${format}: after an upgrade, every pending approval request can be signed by its remaining approvers`, async (t) => {
-    const db = await releasedDatabase(t, format)
+    const db = await openReleasedDatabase(t, format)
     const waiting = await db.selectFrom('decision').select(['id', 'matter']).where('state', '=', 'open').execute()
     t.true(waiting.some(({matter}) => matter === 'personnel-order'))
     const deps = await upgradeTestDatabase(db)

@@ -3,8 +3,8 @@ import {Refusal} from '#lib'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {
   type ApprovalOffice,
-  approvalOffice,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
@@ -12,7 +12,7 @@ const leaves = ({deps}: ApprovalOffice, {accountId}: Staff) =>
   deps.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('accountId', '=', accountId).execute()
 
 test('an opinion step whose position is vacant is skipped, and the request shows it as skipped', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'long'})
   const {steps} = await readApprovalPage(office.clerk, paper)
@@ -29,7 +29,7 @@ test('an opinion step whose position is vacant is skipped, and the request shows
 })
 
 test('a document can be submitted even if the final approver’s position is vacant', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const made = await office.chief.client.post('/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   await leaves(office, office.governor)
   const sent = await office.chief.client.post(`${made.location}/proposal`, {route: 'governor', note: ''})
@@ -38,7 +38,7 @@ test('a document can be submitted even if the final approver’s position is vac
 })
 
 test('a request for a vacant position goes to the person who acts in that position', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
   await leaves(office, office.governor)
@@ -47,7 +47,7 @@ test('a request for a vacant position goes to the person who acts in that positi
 })
 
 test('if the current approver’s position falls vacant, the request’s page says what to do and the submitter can recall it', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const paper = await office.proposed()
   await leaves(office, office.governor)
   const page = await readApprovalPage(office.clerk, paper)
@@ -57,7 +57,7 @@ test('if the current approver’s position falls vacant, the request’s page sa
 })
 
 test('a decision step whose position falls vacant is not skipped, and waits for the next post holder', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
   await leaves(office, office.governor)
@@ -69,7 +69,7 @@ test('a decision step whose position falls vacant is not skipped, and waits for 
 })
 
 test('an approval route that the document type does not offer is rejected', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const error = await t.throwsAsync(office.proposed({route: 'straight'}), {instanceOf: Refusal})
   t.is(error.problems[0]?.field, 'route')
 })

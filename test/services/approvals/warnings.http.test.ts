@@ -2,24 +2,24 @@ import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {loadApprovalKinds} from '#services/approvals'
-import {buildSlipWarnings} from '#services/approvals/request-warnings.ts'
-import {signedSnapshotOf} from '#services/approvals/signed-snapshot.ts'
+import {buildRoutingSlipWarnings} from '#services/approvals/request-warnings.ts'
+import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {parseSheet} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
-import {postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, postAccepted} from '../../support/audit/audit-plans.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {decidingOffice, salaryDeductionInput} from '../../support/services/disciplinary-decisions.ts'
-import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+import {salaryDeductionInput, setUpDisciplinaryDecisionOffice} from '../../support/services/disciplinary-decisions.ts'
+import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {requestIdFromPath} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 /** Submits a promotion order that cites no delegation, which breaches section 57. No compliance check has run yet. */
 async function proposedPromotion(t: ExecutionContext) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {hr, official} = desk
   const governor = await desk.as({roles: ['governor'], name: 'นายวิชัย ปกครอง'})
   const head = {
@@ -83,7 +83,7 @@ test('the request’s page links to the printable order, which bears the signer�
 })
 
 test('for every document type, the approval slip prints the rule results, warnings and changed data that the request page shows', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps, bought, governor} = office
   const request = await office.proposed()
   t.notRegex(await printedText(governor.client, `${request}/print`), /ข้อควรทราบ/)
@@ -128,12 +128,12 @@ for (const way of ['screen', 'paper'])
     const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
     const {caller} = await person(deps, {roles: ['front-office'], unitId: province})
     const known = {...decision, readable: true, isOwn: false}
-    const {warnings} = await buildSlipWarnings(deps, caller, known, signedSnapshotOf(decision)?.warnings)
+    const {warnings} = await buildRoutingSlipWarnings(deps, caller, known, findSigningSnapshot(decision)?.warnings)
     t.notRegex(warnings.join(), /มาตรา 57/)
   })
 
 test('the approval slip for a step in a disciplinary case lists the case’s rule violations', async (t) => {
-  const {head, minor} = await decidingOffice(t)
+  const {head, minor} = await setUpDisciplinaryDecisionOffice(t)
   const docket = await minor()
   t.true((await docket.send('penalty-ordered', salaryDeductionInput)).status < 300)
   const [{href}] = (await head.getJson('/decisions/proposed')).json().items
@@ -145,7 +145,7 @@ test('an approval request to amend a finding refers to both the finding and its 
   const {deps, chief, governor} = audit
   const id = await audit.issued()
   await audit.answers(id)
-  await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, acknowledgeDecisionInput)
   await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
     route: 'governor',
     note: '',

@@ -5,7 +5,7 @@ import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase} from '#core'
 import {fixedDateClock, readText} from '#lib'
-import {backUpBeforeUpgrade, makeBackupJob, restoreBackup} from '#services/backup'
+import {backUpBeforeUpgrade, backupJobName, restoreBackup} from '#services/backup'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
@@ -22,7 +22,7 @@ async function office(t: ExecutionContext, folder = tempFolder(t)) {
 
 async function backUpOn(deps: Deps, ...days: string[]): Promise<void> {
   for (const day of days) {
-    await scheduleJob(deps.db, {kind: makeBackupJob})
+    await scheduleJob(deps.db, {kind: backupJobName})
     await runJobs({...deps, clock: fixedDateClock(day)})
   }
 }

@@ -7,7 +7,7 @@ import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
-import {DamagedBackup, DatabaseNotEmptyError, ForeignBackup} from '#services/backup/command.ts'
+import {DamagedBackup, DatabaseNotEmptyError, WrongBackupKeyError} from '#services/backup/command.ts'
 import type {BackupProgress} from '#services/backup/progress.ts'
 import {storeFile} from '#services/files'
 import {testDeps} from '../../support/app.ts'
@@ -16,7 +16,7 @@ import {emptyDatabaseUrl, onBoth, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {findInstalledProgram} from '../../support/installed.ts'
-import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
+import {isMysqlTestRun, startTestDatabaseServer} from '../../support/servers/mariadb.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 type Open = ReturnType<typeof openDatabase>
@@ -28,7 +28,7 @@ function opened(t: ExecutionContext, url: string): Open {
 }
 
 async function emptyMariadb(t: ExecutionContext): Promise<Open> {
-  const server = await privateServer([], false)
+  const server = await startTestDatabaseServer([], false)
   t.teardown(server.stop)
   await opened(t, `${server.address}/mysql`).schema.createSchema('office').execute()
   return opened(t, `${server.address}/office`)
@@ -79,7 +79,7 @@ onBoth(test)('a backup restored into another database engine and back preserves 
   t.deepEqual(await contentOf(beside), before)
 
   // In the MySQL test pass, the data also goes through MariaDB before it returns.
-  const last = isMysqlPass && findInstalledProgram('mariadbd') ? await emptyMariadb(t) : beside
+  const last = isMysqlTestRun && findInstalledProgram('mariadbd') ? await emptyMariadb(t) : beside
   if (last !== beside) await restoreBackup(last, keys, made.file)
 
   const back = opened(t, await emptyDatabaseUrl())
@@ -181,7 +181,7 @@ onceOf(test)(
       await t.throwsAsync(restoreBackup(db, deps.keys, damaged), {instanceOf: DamagedBackup}, `${bytes.length} bytes`)
     }
     const others = {...deps.keys, index: Buffer.alloc(32, 9)}
-    await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: ForeignBackup})
+    await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: WrongBackupKeyError})
     t.deepEqual(await readSchemaLines(db), [])
   },
 )

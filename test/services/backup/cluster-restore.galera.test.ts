@@ -9,7 +9,7 @@ import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {findInstalledProgram} from '../../support/installed.ts'
-import {privateServer, singleNodeClusterOptions} from '../../support/servers/mariadb.ts'
+import {singleNodeClusterOptions, startTestDatabaseServer} from '../../support/servers/mariadb.ts'
 
 const test = findInstalledProgram('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip as TestFn)
 
@@ -22,7 +22,7 @@ test('a backup larger than a Galera cluster’s transaction size limit can be re
   await insertTrafficEntries(deps.db, lines)
   const {file} = await makeBackup(deps, join(folder, 'backup'))
 
-  const server = await privateServer(await singleNodeClusterOptions())
+  const server = await startTestDatabaseServer(await singleNodeClusterOptions())
   t.teardown(server.stop)
   const admin = openDatabase(`${server.address}/mysql`)
   await sql`create database office character set utf8mb4 collate utf8mb4_bin`.execute(admin)

@@ -13,7 +13,7 @@ import {seeded} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
 
 const path = '/setup/restore'
 
@@ -85,7 +85,7 @@ test('a wrong setup code or an unusable backup file leaves the new installation 
 
 test('a restore during setup is rejected if officials have already been imported', async (t) => {
   const {deps, client, file} = await newBeside(t)
-  await insertTestOfficial(deps, (await seededUnits(deps)).units[0]?.id ?? '')
+  await insertTestOfficial(deps, (await seedTestUnits(deps)).units[0]?.id ?? '')
   const answer = await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})
   t.is(answer.status, 409)
   t.regex(answer.text, /ข้อมูลบุคลากรอยู่แล้ว/)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {translator} from '#core'
-import {orderMatter} from '#modules/personnel/order/order.ts'
+import {orderApprovalKindName} from '#modules/personnel/order/order.ts'
 import {type BriefingContribution, literalMessage} from '#services/briefing'
 import {briefingSections, fitBriefingToPage} from '#services/briefing/briefing.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
@@ -9,13 +9,13 @@ import {serve, testDeps} from '../../support/app.ts'
 import {insertTestCommittee} from '../../support/committee/committees.ts'
 import {committeeWithMembers, postAcceptedForm, seatTestMember} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
 import {quick} from '../../support/marks.ts'
 import {person, signedInClient} from '../../support/people.ts'
-import {setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
+import {setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 
 const newsOf = (part: BriefingContribution['part'], texts: string[]): BriefingContribution => ({
   part,
@@ -96,7 +96,7 @@ test('the briefings of the governor and the deputy list only records that they m
   const governor = await signedInClient(deps, nobody, 'governor')
   const [first] = (await governor.getJson('/decisions')).json().items
   const order = await deps.db.selectFrom('personnelOrder').select('id').executeTakeFirstOrThrow()
-  const paper = {matter: orderMatter, subjectId: order.id, title: 'ไล่ออก'}
+  const paper = {matter: orderApprovalKindName, subjectId: order.id, title: 'ไล่ออก'}
   await deps.db.updateTable('decision').set(paper).where('id', '=', first.id).execute()
   for (const secret of [0, 1]) {
     await deps.db.updateTable('personnelOrder').set({secret}).where('id', '=', order.id).execute()
@@ -156,8 +156,8 @@ test('the briefing lists a disciplinary case’s approval request without its ti
 })
 
 test('on Monday morning each subscriber gets one email with the briefing’s counts and a link', async (t) => {
-  const {deps, sorted, on, officer} = await linkOffice(t)
-  const smtp = await withMail(t, deps)
+  const {deps, sorted, on, officer} = await setUpReferralOffice(t)
+  const smtp = await startTestMailServer(t, deps)
   const {unitId} = await (await (await sorted()).sent()).row()
   const asks = await person(deps, {roles: ['governor'], unitId})
   const other = await person(deps, {roles: ['deputy-governor'], unitId})

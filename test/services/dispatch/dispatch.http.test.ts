@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {linkMail} from '#modules/damrongtham/link/letter.mail.ts'
+import {referralMail} from '#modules/damrongtham/link/letter.mail.ts'
 import type {DispatchSource} from '#services/dispatch'
 import {wipeServiceData} from '#services/disposal'
 import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
-import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice} from '../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {
   agendaItemInput,
@@ -15,14 +15,19 @@ import {
   meetingCalledForToday,
   postAcceptedForm,
 } from '../../support/committee/meetings.ts'
-import {villager} from '../../support/damrongtham/centre.ts'
-import {linkOffice, referralLetterInput} from '../../support/damrongtham/links.ts'
+import {samplePetitioner} from '../../support/damrongtham/centre.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {readWordPart, readWordXml} from '../../support/formats/word.ts'
 import {person} from '../../support/people.ts'
 import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
 import {listUnlabelledEventFields} from '../../support/readable.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {advanceClockMinutes, type ReceivedMail, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
+import {
+  advanceClockMinutes,
+  type ReceivedMail,
+  setConfirmedEmail,
+  startTestMailServer,
+} from '../../support/services/smtp.ts'
 
 type Paper = {href: string; behind: object | null; secret: boolean; ways: {recipient: string; state: string}[]}
 
@@ -79,10 +84,10 @@ async function followed(deps: Deps) {
 test('audit letters are emailed to the agency, and the distribution list records only emails that the mail server accepted', async (t) => {
   const office = await engagementOffice(t)
   const {deps, engagement, people} = office
-  for (const stage of engagementWalkStages) await stage.come(t, office)
+  for (const stage of engagementLifecycleStages) await stage.come(t, office)
   const auditor = people.auditor.client
   t.deepEqual(await papersOn(auditor, engagement), [], 'nothing is offered without mail')
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   await setConfirmedEmail(deps, people.contact.accountId, 'contact@example.go.th')
   const papers = await papersOn(auditor, engagement)
   const href = papers[0]?.href ?? ''
@@ -152,7 +157,7 @@ const items = [
 
 async function committee(t: ExecutionContext, input: Parameters<typeof meetingCalledForToday>[1]) {
   const office = await meetingCalledForToday(t, input)
-  const smtp = await withMail(t, office.deps)
+  const smtp = await startTestMailServer(t, office.deps)
   for (const [at, name] of [[0, 'chair'] as const, [3, 'piti'] as const])
     await setConfirmedEmail(office.deps, office.members[at]?.accountId ?? '', `${name}@example.go.th`)
   async function sent(at = 0, page = office.meeting) {
@@ -242,8 +247,8 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
 })
 
 test('a petition’s referral letter cannot be emailed if any person is barred from seeing the petition', async (t) => {
-  const {deps, officer, sorted} = await linkOffice(t)
-  await withMail(t, deps)
+  const {deps, officer, sorted} = await setUpReferralOffice(t)
+  await startTestMailServer(t, deps)
   const matter = await sorted()
   const link = await matter.sent()
   const href = (await papersOn(officer, link.address))[0]?.href ?? ''
@@ -253,8 +258,8 @@ test('a petition’s referral letter cannot be emailed if any person is barred f
 })
 
 test('a referral letter is emailed without the informant’s details, and cannot be emailed once its petition is hidden', async (t) => {
-  const {deps, officer, district, sorted} = await linkOffice(t)
-  const smtp = await withMail(t, deps)
+  const {deps, officer, district, sorted} = await setUpReferralOffice(t)
+  const smtp = await startTestMailServer(t, deps)
   const contact = await person(deps, {roles: ['centre-contact'], unitId: district})
   await setConfirmedEmail(deps, contact.accountId, 'district@example.go.th')
   const told = await sorted({mayShare: 1})
@@ -262,14 +267,15 @@ test('a referral letter is emailed without the informant’s details, and cannot
   t.deepEqual(await papersOn(officer, link.address), [], 'not before it is signed')
   await link.sign()
   const agency = officer.as(contact.cookie)
-  t.true((await agency.get(`${link.address}/print`)).text.includes(villager.phone ?? '?'))
+  t.true((await agency.get(`${link.address}/print`)).text.includes(samplePetitioner.phone ?? '?'))
   const href = (await papersOn(officer, link.address))[0]?.href ?? ''
   t.is((await agency.get(href)).status, 404)
   await mail(t, officer, href)
   const [got] = await smtp.deliver()
   const text = await textOf(got)
   t.true(text.includes(referralLetterInput.what))
-  for (const known of [villager.name, villager.address, villager.phone]) t.false(text.includes(known ?? ''))
+  for (const known of [samplePetitioner.name, samplePetitioner.address, samplePetitioner.phone])
+    t.false(text.includes(known ?? ''))
   t.false(`${got?.subject} ${got?.text}`.includes(referralLetterInput.title))
 
   await mail(t, officer, href, 'saraban@example.go.th')
@@ -284,8 +290,8 @@ test('a referral letter is emailed without the informant’s details, and cannot
 })
 
 test('an emailed letter has the office address and telephone number from when it was issued, and the attachments that its module supplies', async (t) => {
-  const {deps, officer, sorted} = await linkOffice(t)
-  const smtp = await withMail(t, deps)
+  const {deps, officer, sorted} = await setUpReferralOffice(t)
+  const smtp = await startTestMailServer(t, deps)
   const set = (key: 'office.address' | 'office.phone', value: string) =>
     writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {[key]: value}))
   await set('office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000')
@@ -296,7 +302,7 @@ test('an emailed letter has the office address and telephone number from when it
   await writeFixture(deps, (_, tx) => storeFile(tx, photo))
   const files = await filesOfRecord(deps.db, 'Link', link.id)
   const papers: DispatchSource['papers'] = async (...asked) =>
-    (await linkMail.papers(...asked)).map((paper) => ({
+    (await referralMail.papers(...asked)).map((paper) => ({
       ...paper,
       contentFor: (reader) => paper.contentFor(reader).then((content) => content && {...content, files}),
     }))
@@ -309,8 +315,8 @@ test('an emailed letter has the office address and telephone number from when it
 })
 
 test('an emailed referral letter omits text that names a petitioner, even if that person’s petition was merged into the case later', async (t) => {
-  const {deps, officer, sorted, matter: enter} = await linkOffice(t)
-  const smtp = await withMail(t, deps)
+  const {deps, officer, sorted, matter: enter} = await setUpReferralOffice(t)
+  const smtp = await startTestMailServer(t, deps)
   const lead = await sorted()
   const link = await lead.sent({what: 'ถนนขาดหน้าบ้านนายสมปอง ทองดี'})
   const joined = await enter({}, {name: 'นายสมปอง ทองดี', address: null, phone: null, email: null})

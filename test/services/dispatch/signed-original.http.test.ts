@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {linkDocumentType} from '#modules/damrongtham/link/link.ts'
+import {referralDocumentType} from '#modules/damrongtham/link/link.ts'
 import {dispatchPath} from '#services/dispatch'
 import {attachSignedOriginal, originalPath, wordingPath} from '#services/documents'
 import {maxMailBytes} from '#services/mail'
@@ -9,9 +9,9 @@ import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {agendaItemInput, meetingCalledForToday} from '../../support/committee/meetings.ts'
-import {linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {type ReceivedMail, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
+import {type ReceivedMail, setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 
 const scan = {field: 'scan', name: 'scan.pdf', bytes: sampleFileBytes.pdf}
 const outside = {addresses: 'saraban@example.go.th'}
@@ -19,7 +19,7 @@ const signerChanges = 'ขีดฆ่าประโยคสุดท้าย
 const hasScan = (mail?: ReceivedMail) => mail?.attachments.some(({content}) => content.equals(scan.bytes))
 
 async function mailForm(t: ExecutionContext, deps: Deps, client: Client, path: string) {
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   return {
     text: async () => (await client.get(path)).text,
     post: () => client.post(path, outside),
@@ -101,10 +101,10 @@ test('the scan of an invitation goes only to recipients who get the whole agenda
 })
 
 test('the scan of a letter that refers a petition to an agency is never emailed', async (t) => {
-  const {deps, officer, sorted} = await linkOffice(t)
+  const {deps, officer, sorted} = await setUpReferralOffice(t)
   const {id} = await (await sorted()).sent()
   const form = await mailForm(t, deps, officer, dispatchPath({subject: 'Link', id}, 'letter'))
-  await recordScan(deps, linkDocumentType, 'Link', id)
+  await recordScan(deps, referralDocumentType, 'Link', id)
   t.regex(await form.text(), /ต้นฉบับอาจมีข้อมูลที่ต้องปกปิด/)
   t.false(hasScan(await form.send()))
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {columnWidths} from '#services/documents/column-widths.ts'
+import {calculateColumnWidths} from '#services/documents/column-widths.ts'
 
 const text = fc.string({unit: fc.constantFrom(...'กขคงอุ่ี้า 0123456789,\n'), maxLength: 80})
 const table = fc.tuple(fc.integer({min: 1, max: 14}), fc.integer({min: 1, max: 6})).chain(([columns, rows]) =>
@@ -13,7 +13,7 @@ const table = fc.tuple(fc.integer({min: 1, max: 14}), fc.integer({min: 1, max: 6
 test('property: column widths add up to the available width, and each column gets a minimum width', (t) => {
   fc.assert(
     fc.property(table, fc.integer({min: 6000, max: 16000}), (measured, width) => {
-      const widths = columnWidths(measured, width, 120, 160)
+      const widths = calculateColumnWidths(measured, width, 120, 160)
       t.is(
         widths.reduce((sum, each) => sum + each, 0),
         width,
@@ -30,7 +30,12 @@ test('numeric columns are wide enough not to wrap, and the column with long text
     ['เรื่อง', long],
     ['งบประมาณ (บาท)', '12,345,678.50'],
   ]
-  const [number = 0, subject = 0, money = 0] = columnWidths({columns, figures: [true, false, true]}, 9000, 120, 160)
+  const [number = 0, subject = 0, money = 0] = calculateColumnWidths(
+    {columns, figures: [true, false, true]},
+    9000,
+    120,
+    160,
+  )
   t.true(number >= 1.5 * 120 + 160)
   t.true(money >= 13 * 120 + 160)
   t.true(subject > number + money)
@@ -38,7 +43,12 @@ test('numeric columns are wide enough not to wrap, and the column with long text
 
 test('when the table is too narrow for every word, the narrow columns keep their required width', (t) => {
   const wide = Array.from({length: 9}, () => ['ผู้ตรวจสอบ', 'รัฐธรรมนูญ'])
-  const [number = 0, ...others] = columnWidths({columns: [['ที่', '1'], ...wide], figures: [true]}, 6000, 120, 160)
+  const [number = 0, ...others] = calculateColumnWidths(
+    {columns: [['ที่', '1'], ...wide], figures: [true]},
+    6000,
+    120,
+    160,
+  )
   t.is(number, 1.5 * 120 + 160)
   t.true(others.every((each) => each > number))
 })
@@ -48,5 +58,5 @@ test('a one-word column stays wide enough for its word beside a column of long t
     ['คะแนน', '4.0'],
     ['เรื่อง', 'ตรวจสอบ'.repeat(40)],
   ]
-  t.true((columnWidths({columns, figures: [true, false]}, 9000, 120, 160)[0] ?? 0) >= 5.5 * 120 + 160)
+  t.true((calculateColumnWidths({columns, figures: [true, false]}, 9000, 120, 160)[0] ?? 0) >= 5.5 * 120 + 160)
 })

@@ -11,7 +11,7 @@ import {isWindows, tempFolder} from '../../support/folder.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {withMail} from '../../support/services/smtp.ts'
+import {startTestMailServer} from '../../support/services/smtp.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const withShell = isWindows ? test.skip : test
@@ -69,7 +69,7 @@ test('the setting for Thai digits applies to print and mail, and a reader can as
   await issue()
   t.regex((await client.get(print)).text, /digits(=|&#x3D;)arabic.*มห ๐๐๑๗.๖\/๑/s)
   t.regex(await printedText(client, `${print}?digits=arabic`), /มห 0017.6\/1/)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   t.is((await client.post(mailForm, {addresses: 'a@example.go.th'})).status, 303)
   const [mail] = await smtp.deliver()
   t.regex(await readWordXml(mail?.attachments[0]?.content ?? Buffer.of()), /๐๐๑๗.๖\/๑/)
@@ -87,7 +87,7 @@ for (const [atIssue, later, number] of [
     await issue()
     await setDigits(later)
     t.regex(await printedText(client, print), number)
-    const smtp = await withMail(t, deps)
+    const smtp = await startTestMailServer(t, deps)
     await client.post(mailForm, {addresses: 'a@example.go.th'})
     const [mail] = await smtp.deliver()
     t.regex(await readWordXml(mail?.attachments[0]?.content ?? Buffer.of()), number)
@@ -96,7 +96,7 @@ for (const [atIssue, later, number] of [
 withShell('a letter is emailed as a PDF if the converter works, and otherwise as a Word file', async (t) => {
   const {deps, client, issue, mailForm} = await draftNotice(t)
   await issue()
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   const converter = join(tempFolder(t), 'converter')
   writeFileSync(`${converter}.pdf`, sampleFileBytes.pdf)
   writeFileSync(converter, '#!/bin/sh\ncp "$0.pdf" Writer.pdf\n', {mode: 0o755})

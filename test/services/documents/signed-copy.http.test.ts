@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {wipeServiceData} from '#services/disposal'
-import {duplicateNumberQuestions} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions} from '#services/documents'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {engagementOffice} from '../../support/audit/engagement-walk.ts'
 import {findWordingEditorLink} from '../../support/audit/rewording.ts'
 import {onBoth} from '../../support/database.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
-import {reword} from '../../support/services/wording.ts'
+import {submitEditedWording} from '../../support/services/wording.ts'
 
 async function signedReport(t: ExecutionContext) {
   const office = await engagementOffice(t)
@@ -17,7 +17,7 @@ async function signedReport(t: ExecutionContext) {
   const form = await recordSignedCopy(t, client, office.auditor.client, print)
   const listed = async () => [...((await client.get(print)).text.match(/มห 9\d\d/g) ?? [])]
   const isTaken = async (letter: string) =>
-    (await duplicateNumberQuestions(office.deps.db, letter, '2027-01-15')).length > 0
+    (await listDuplicateRegistryNumberQuestions(office.deps.db, letter, '2027-01-15')).length > 0
   return {...office, client, form, listed, isTaken}
 }
 
@@ -63,8 +63,8 @@ test('recording that a follow-up report was signed clears the text added for tha
   const {chief, auditor, engagement} = await engagementOffice(t)
   for (const print of [`${engagement}/follow-up/print`, '/audit/findings/report?from=1/10/2569&to=15/1/2570']) {
     const editor = await findWordingEditorLink(chief, print)
-    await reword(chief.client, editor, (text) => `${text}\nถ้อยคำประจำ`, {asDefault: 'on'})
-    await reword(chief.client, editor, (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
+    await submitEditedWording(chief.client, editor, (text) => `${text}\nถ้อยคำประจำ`, {asDefault: 'on'})
+    await submitEditedWording(chief.client, editor, (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
     t.regex((await chief.client.get(print)).text, /ถ้อยคำนี้แก้ไขไว้เมื่อ.*ไตรมาสนี้/s)
     await recordSignedCopy(t, chief.client, auditor.client, print)
     const {text} = await chief.client.get(print)
@@ -76,7 +76,7 @@ test('recording that a follow-up report was signed clears the text added for tha
 test('recording an older signed copy keeps the remark that was drafted for the next report', async (t) => {
   const {chief, client, form, engagement} = await signedReport(t)
   const print = `${engagement}/follow-up/print`
-  await reword(client, await findWordingEditorLink(chief, print), (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
+  await submitEditedWording(client, await findWordingEditorLink(chief, print), (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
   t.is((await client.post(form, {letter: 'มห 800', signedOn: '5/10/2569'})).status, 303)
   t.regex((await client.get(print)).text, /ไตรมาสนี้/)
 })
@@ -111,6 +111,6 @@ test('the wording editor shows the period of the printed report, and returns to 
     /\/documents\/[\w/-]+\/wording[^"]*/.exec(unescapeTemplateHtml((await client.get(print)).text)) ?? []
   const {shippedHref} = (await client.getJson(editor)).json()
   for (const path of [editor, shippedHref]) t.regex((await client.get(path)).text, /30 มิถุนายน/)
-  t.is((await reword(client, editor, (text) => `${text}\nขอให้กำชับ`)).location, print)
+  t.is((await submitEditedWording(client, editor, (text) => `${text}\nขอให้กำชับ`)).location, print)
   for (const end of ['x', '2026-03-31']) t.is((await client.get(editor.replace('2026-06-30', end))).status, 404)
 })

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {wipeServiceData} from '#services/disposal'
-import {duplicateNumberQuestions, originalPath, wordingPath} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, originalPath, wordingPath} from '#services/documents'
 import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
 import {onBoth} from '../../support/database.ts'
-import {pdfNamed} from '../../support/services/stored-files.ts'
-import {printedText, readEditorWording, reword} from '../../support/services/wording.ts'
+import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
+import {printedText, readEditorWording, submitEditedWording} from '../../support/services/wording.ts'
 
 const added = 'ขอให้จัดห้องทำงาน <b>หนึ่งห้อง</b>'
 const addSentence = (text: string) => `${text}\n${added}`
@@ -18,33 +18,36 @@ async function draftNotice(t: ExecutionContext) {
   async function issue(signerChanges = '') {
     const {action, form} = await readPageJson(chief, `${engagement}/notice`)
     const fields = {onDay: today, letter: 'มห 0017.6/1', signerChanges, version: String(form.version)}
-    t.is((await chief.client.upload(action, fields, pdfNamed('signed.pdf', 'scan'))).status, 303)
+    t.is((await chief.client.upload(action, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303)
   }
   const id = idFromPath(engagement)
   const addresses = {editor: wordingPath('audit-notice', id), print: `${engagement}/notice/print`}
   return {...office, ...addresses, id, issue, client: chief.client}
 }
 
-onBoth(test)('a draft’s wording can be edited and previewed, is archived when the document is issued, and cannot be edited afterwards', async (t) => {
-  const {client, people, editor, print, issue} = await draftNotice(t)
-  t.true((await client.get(print)).text.includes(editor))
-  t.is((await people.auditor.client.get(editor)).status, 403)
+onBoth(test)(
+  'a draft’s wording can be edited and previewed, is archived when the document is issued, and cannot be edited afterwards',
+  async (t) => {
+    const {client, people, editor, print, issue} = await draftNotice(t)
+    t.true((await client.get(print)).text.includes(editor))
+    t.is((await people.auditor.client.get(editor)).status, 403)
 
-  const preview = await reword(client, editor, addSentence, {preview: 'on'})
-  t.regex(preview.text, /id="preview".*ขอให้จัดห้องทำงาน &lt;b&gt;/s)
-  t.false((await printedText(client, print)).includes(added))
+    const preview = await submitEditedWording(client, editor, addSentence, {preview: 'on'})
+    t.regex(preview.text, /id="preview".*ขอให้จัดห้องทำงาน &lt;b&gt;/s)
+    t.false((await printedText(client, print)).includes(added))
 
-  const refused = await reword(client, editor, (text) => text.replace('{คณะผู้ตรวจสอบ}', '{ทีม}'))
-  t.is(refused.status, 422)
-  t.regex(refused.text, /ไม่มีช่องข้อมูล \{ทีม\}.*ต้องมี \{คณะผู้ตรวจสอบ\}.*<textarea[^<]*\{ทีม\}/s)
+    const refused = await submitEditedWording(client, editor, (text) => text.replace('{คณะผู้ตรวจสอบ}', '{ทีม}'))
+    t.is(refused.status, 422)
+    t.regex(refused.text, /ไม่มีช่องข้อมูล \{ทีม\}.*ต้องมี \{คณะผู้ตรวจสอบ\}.*<textarea[^<]*\{ทีม\}/s)
 
-  t.is((await reword(client, editor, addSentence)).status, 303)
-  t.is((await reword(client, editor, addSentence, {version: '0'})).status, 409)
-  const wording = await readEditorWording(client, editor)
-  await issue()
-  t.true((await printedText(client, print)).includes(added))
-  t.is((await client.post(editor, {wording, version: '1'})).status, 409)
-})
+    t.is((await submitEditedWording(client, editor, addSentence)).status, 303)
+    t.is((await submitEditedWording(client, editor, addSentence, {version: '0'})).status, 409)
+    const wording = await readEditorWording(client, editor)
+    await issue()
+    t.true((await printedText(client, print)).includes(added))
+    t.is((await client.post(editor, {wording, version: '1'})).status, 409)
+  },
+)
 
 test('the office’s default wording applies to other drafts, may not contain case-specific values, and can be reset to the built-in wording', async (t) => {
   const {client, chief, agency, editor, print} = await draftNotice(t)
@@ -52,13 +55,13 @@ test('the office’s default wording applies to other drafts, may not contain ca
   const input = {title, agencyId: agency, kind: 'special', personDays: '10', specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'}
   const other = wordingPath('audit-notice', idFromPath(await postAccepted(t, chief, '/audit/engagements', input)))
   const asDefault = {asDefault: 'on'}
-  t.is((await reword(client, other, (text) => `${text} ${title}`, asDefault)).status, 422)
-  t.is((await reword(client, other, addSentence, asDefault)).status, 303)
+  t.is((await submitEditedWording(client, other, (text) => `${text} ${title}`, asDefault)).status, 422)
+  t.is((await submitEditedWording(client, other, addSentence, asDefault)).status, 303)
   const printed = await printedText(client, print)
   t.true(printed.includes(added))
   t.false(printed.includes(title))
 
-  t.is((await reword(client, `${other}?from=shipped`, (text) => text, asDefault)).status, 303)
+  t.is((await submitEditedWording(client, `${other}?from=shipped`, (text) => text, asDefault)).status, 303)
   t.false((await printedText(client, print)).includes(added))
   const {versions} = await readPageJson(chief, editor)
   t.is(versions.length, 2)
@@ -76,7 +79,7 @@ onBoth(test)(
     t.is((await people.hr.client.get(`${print}?as=scan`)).status, 404)
 
     const questions = async (letter: string, day: string) =>
-      (await duplicateNumberQuestions(deps.db, letter, day)).length
+      (await listDuplicateRegistryNumberQuestions(deps.db, letter, day)).length
     t.is(await questions('มห๐๐๑๗.๖/๑', '2027-02-01'), 1)
     t.is(await questions('มห 0017.6/10', '2027-02-01'), 0)
     t.is(await questions('มห 0017.6/1', '2028-02-01'), 0)
@@ -92,7 +95,7 @@ onBoth(test)(
 
 test('destroying a record deletes its wording and its scan, and keeps the office’s default wording', async (t) => {
   const {deps, client, chief, id, editor, issue} = await draftNotice(t)
-  await reword(client, editor, addSentence, {asDefault: 'on'})
+  await submitEditedWording(client, editor, addSentence, {asDefault: 'on'})
   await issue()
   const stored = async () => [
     (await deps.db.selectFrom('documentWording').select('id').execute()).length,

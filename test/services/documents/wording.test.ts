@@ -6,9 +6,14 @@ import {chooseWording} from '#services/documents/wording/current-wording.ts'
 import {
   findLiteralCaseValues,
   findLiteralWithheldValues,
-  withholdTypedAmounts,
+  markRestrictedAmountsInWording,
 } from '#services/documents/wording/typed-facts.ts'
-import {fillWording, shippedBody, validateWording, type Wording} from '#services/documents/wording/wording.ts'
+import {
+  buildBodyFromStandardWording,
+  fillWording,
+  validateWording,
+  type Wording,
+} from '#services/documents/wording/wording.ts'
 
 const row = {kind: 'text', text: 'ตั้งแต่ 1 ตุลาคม พ.ศ. 2569'} as const
 const wording: Wording = {
@@ -20,7 +25,7 @@ const wording: Wording = {
 }
 
 test('a wording template is filled into paragraphs, headings and blocks, and an empty placeholder leaves no gap', (t) => {
-  t.deepEqual(shippedBody(wording).document, {
+  t.deepEqual(buildBodyFromStandardWording(wording).document, {
     opening: `ให้ นายหนึ่ง ทดสอบ ได้รับ ${markWithheld('pay', '32,000')} บาท`,
     blocks: [{kind: 'heading', text: 'บัญชี'}, row],
     closing: 'จบ',
@@ -80,7 +85,7 @@ test('a document keeps the wording that it had when it was proposed or first iss
 })
 
 test('an amount typed into the text is redacted if it equals a confidential pay amount, in any number format', (t) => {
-  const text = withholdTypedAmounts('32,000 ๓๒๐๐๐.๐๐ 132,000 2570', wording)
+  const text = markRestrictedAmountsInWording('32,000 ๓๒๐๐๐.๐๐ 132,000 2570', wording)
   t.is(
     redactPassages(text, () => false),
     'ไม่แสดง ไม่แสดง 132,000 2570',

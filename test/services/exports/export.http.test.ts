@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, hasRole, type Module, transact} from '#core'
 import {forbidden, newId} from '#lib'
-import {exportJob, exportRoutes, exports} from '#services/exports'
+import {createExportJob, exportRoutes, exports} from '#services/exports'
 import {files} from '#services/files'
 import {jobs, runJobs, scheduleJob} from '#services/jobs'
 import {maxDirectExportRows, type SheetLoader} from '#services/lists'
@@ -48,7 +48,7 @@ function listOf(length: Length): Module {
       read: async () => (router, deps) =>
         exportRoutes(router, deps, {list, title: 'job.list', forms: ['xlsx', 'csv'], job, sheetOf}),
     },
-    jobs: {[job]: exportJob(sheetOf)},
+    jobs: {[job]: createExportJob(sheetOf)},
   }
 }
 

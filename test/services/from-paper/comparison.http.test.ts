@@ -2,19 +2,19 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import {readPaperActs, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {readActionsSignedOnPaper, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {alertTexts} from '../../support/services/alerts.ts'
-import {fourAccountOffice} from '../../support/services/four-accounts.ts'
+import {readOpenAlertTexts} from '../../support/services/alerts.ts'
+import {setUpFourAccountOffice} from '../../support/services/four-accounts.ts'
 
 const today = '25/1/2570'
 const confirm = {outcome: 'confirmed'}
 
 /** Sets up an office where HR has recorded, from paper, a rule exception for a breach in HR's own records. */
 async function withException(t: ExecutionContext) {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {deps, hr, clerk, governor} = office
   await changeOfficial(deps, clerk.officialId, {retiresOn: '2060-10-01'})
   await runComplianceCheck(deps)
@@ -105,7 +105,7 @@ test('the entry of a paper-signed document cannot be confirmed while the role of
 })
 
 async function withPlan(t: ExecutionContext) {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {auditor, treasury, governor} = office
   const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
   const addItem = () =>
@@ -120,9 +120,9 @@ test('the chief auditor can record a plan’s first approval alone, but a re-app
   const {hr, auditor, governor, plan, addItem, approve} = await withPlan(t)
   t.like((await readPageJson(auditor, `${plan}/from-paper`)).form.fields.signer, {value: governor.name})
   t.is((await approve({doneOn: '25/9/2569'})).location, plan)
-  const [first] = await readPaperActs(auditor.client, plan)
+  const [first] = await readActionsSignedOnPaper(auditor.client, plan)
   t.is((await submitWithScan(auditor.client, first?.withdraw ?? '', {reason: 'พิมพ์ผิด'}, [])).status, 303)
-  t.regex(String(await alertTexts(hr.client)), /ถอนการอนุมัติแผน/)
+  t.regex(String(await readOpenAlertTexts(hr.client)), /ถอนการอนุมัติแผน/)
   await confirmAsSecondPerson(hr.client, await approve({doneOn: '25/9/2569'}))
 
   await postAccepted(t, auditor, `${plan}/editions`, {reason: 'ปรับแผน'})
@@ -131,24 +131,24 @@ test('the chief auditor can record a plan’s first approval alone, but a re-app
   t.regex(JSON.stringify((await readPageJson(hr, changedSince.location ?? '')).document), /สำนักงานคลัง/)
   await addItem()
   t.is((await hr.client.post(changedSince.location ?? '', confirm)).status, 409)
-  t.is((await readPaperActs(auditor.client, plan)).length, 1)
+  t.is((await readActionsSignedOnPaper(auditor.client, plan)).length, 1)
   await confirmAsSecondPerson(hr.client, await approve())
-  t.is((await readPaperActs(auditor.client, plan)).length, 2)
+  t.is((await readActionsSignedOnPaper(auditor.client, plan)).length, 2)
 })
 
 test('a signer missing from the personnel register raises an alert, and auditors and the signer see paper signatures even if entered on the day of signing', async (t) => {
   const {hr, auditor, governor, account, plan, approve} = await withPlan(t)
   t.is((await approve({signer: 'นายอดีต ผู้ว่าเก่า'})).location, plan)
-  t.like(await readPaperActs(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])
-  t.regex((await alertTexts(hr.client)).join(), /นายอดีต ผู้ว่าเก่า/)
+  t.like(await readActionsSignedOnPaper(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])
+  t.regex((await readOpenAlertTexts(hr.client)).join(), /นายอดีต ผู้ว่าเก่า/)
 
-  const [mark] = await readPaperActs(auditor.client, plan)
+  const [mark] = await readActionsSignedOnPaper(auditor.client, plan)
   const correct = (signer: string) =>
     submitWithScan(auditor.client, mark?.correct ?? '', {doneOn: today, signer, reason: 'พิมพ์ผิด'}, [])
   t.is((await correct(`ดร.${auditor.name.slice(3)} (แทน)`)).status, 422)
   t.is((await correct(governor.name)).status, 303)
-  t.like(await readPaperActs(auditor.client, plan), [{signerNote: null}])
-  t.is((await alertTexts(hr.client)).length, 1)
+  t.like(await readActionsSignedOnPaper(auditor.client, plan), [{signerNote: null}])
+  t.is((await readOpenAlertTexts(hr.client)).length, 1)
 
   const row = {signer: governor.name, days: 0, recordedBy: auditor.name}
   t.like((await readPageJson(auditor, '/recorded-later')).items, [row])
@@ -170,7 +170,7 @@ test('a signer missing from the personnel register raises an alert, and auditors
 test('the approval of a plan that replaces a deleted, previously approved plan needs a second person', async (t) => {
   const {auditor, governor, treasury, plan, approve} = await withPlan(t)
   await approve()
-  for (const path of [(await readPaperActs(auditor.client, plan))[0]?.withdraw ?? '', `${plan}/removal`])
+  for (const path of [(await readActionsSignedOnPaper(auditor.client, plan))[0]?.withdraw ?? '', `${plan}/removal`])
     t.is((await submitWithScan(auditor.client, path, {reason: 'พิมพ์ผิด'}, [])).status, 303)
   const again = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
   await postAccepted(t, auditor, `${again}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))

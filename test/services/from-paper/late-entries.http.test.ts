@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Client} from '../../support/app.ts'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 
 type Item = {href: string; under: string; cells: {text: string}[]}
 
@@ -13,7 +13,7 @@ const gapsFor = async (reader: Client, query = '') => (await listOf(reader, quer
  * Sets up an office where, on 15 January, HR uses an ordinary form to register documents dated 4, 13 and 15 January.
  */
 async function backDated(t: ExecutionContext) {
-  const office = await newOffice(t)
+  const office = await setUpEmptyInstallation(t)
   const {id} = (await office.addUnits()).named('จังหวัดยโสธร')
   const hr = await office.as('hr-head', id)
   const register = (await hr.post('/registers/kinds', {nameTh: 'สัญญา', nameEn: 'Contracts'})).location ?? ''

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {fourAccountOffice} from '../../support/services/four-accounts.ts'
-import {draftPlan, seatedCommittee, submitAcceptedWithScan} from '../../support/services/paper-acts.ts'
+import {setUpFourAccountOffice} from '../../support/services/four-accounts.ts'
+import {createCommitteeOfOfficeHolders, draftPlan, submitAcceptedWithScan} from '../../support/services/paper-acts.ts'
 
 test('an approval slip prints the name of a governor who has no account, and leaves the deputy’s name blank if there are two deputies', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {auditor, governor, deputy, official, home} = office
   const plan = await draftPlan(t, office)
   const request = await postAccepted(t, auditor, `${plan}/proposal`, {route: 'deputy-governor', note: ''})
@@ -19,9 +19,9 @@ test('an approval slip prints the name of a governor who has no account, and lea
 })
 
 test('a meeting invitation prints the secretary’s name as signer, and a letter about a resolution prints the chair’s name', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {deps, secretary, governor, chief} = office
-  const committeeId = await seatedCommittee(t, office)
+  const committeeId = await createCommitteeOfOfficeHolders(t, office)
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'}
   await submitAcceptedWithScan(t, secretary, '/meetings/from-paper', {...minutes, signer: governor.name})
   const meeting = await postAccepted(t, secretary, '/meetings', {
@@ -50,9 +50,9 @@ test('a meeting invitation prints the secretary’s name as signer, and a letter
 })
 
 test('a signer is matched to the personnel register by a former name', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {db} = office.deps
-  const committeeId = await seatedCommittee(t, office)
+  const committeeId = await createCommitteeOfOfficeHolders(t, office)
   await db
     .updateTable('official')
     .set({formerNames: 'เดิม เคยใช้'})

@@ -6,25 +6,25 @@ import {runJobs} from '#services/jobs'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {extractFieldError, hrPaperOffice, provinceIssuerInput} from '../../support/personnel/hr-papers.ts'
+import {extractFieldError, provinceIssuerInput, setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
-import {roundsPath} from '../../support/salary/salary.ts'
-import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
+import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 const concerned = translator('th')('paperRecord.signer.concerned')
 
 test('a signer missing from the personnel register raises an alert for an order issued by the province, but not for one issued by a central department', async (t) => {
-  const {order, post, auditor, treasurer, client} = await hrPaperOffice(t)
+  const {order, post, auditor, treasurer, client} = await setUpHrOfficeForPaperEntry(t)
   await post(`${await order()}/enforcement`, {version: '1'})
-  t.deepEqual(await alertTexts(auditor.client), [])
+  t.deepEqual(await readOpenAlertTexts(auditor.client), [])
   const own = await order(provinceIssuerInput, treasurer)
   await post(`${own}/enforcement`, {version: '1'})
-  t.regex((await alertTexts(auditor.client)).join(), /ลงนาม ด้วยปากกา/)
+  t.regex((await readOpenAlertTexts(auditor.client)).join(), /ลงนาม ด้วยปากกา/)
   t.true((await client.get(own)).text.includes(translator('th')('paperRecord.signer.unverified')))
 })
 
 test('an official cannot sign an order about their own pay, whether it is a department’s order, signed on paper or signed on screen', async (t) => {
-  const {deps, order, client, clerk, governor, pen, account} = await hrPaperOffice(t)
+  const {deps, order, client, clerk, governor, pen, account} = await setUpHrOfficeForPaperEntry(t)
   const answer = await client.post(`${await order({signedByName: clerk.name})}/enforcement`, {version: '1'})
   t.is(answer.status, 422)
   t.true(answer.text.includes(concerned))
@@ -35,7 +35,7 @@ test('an official cannot sign an order about their own pay, whether it is a depa
 })
 
 test('the governor may sign an order that assigns the governor an additional duty', async (t) => {
-  const {post, pen, governor, treasury} = await hrPaperOffice(t)
+  const {post, pen, governor, treasury} = await setUpHrOfficeForPaperEntry(t)
   const path = await post('/personnel/orders', {kind: 'act-for', subject: 'รักษาราชการแทน', effectiveOn: '1/2/2570'})
   const duty = {toUnitId: treasury, office: 'unit-head', position: 'ผู้ว่าราชการจังหวัด', untilOn: '5/2/2570'}
   await post(`${path}/lines`, {officialId: governor.officialId, ...duty})
@@ -43,7 +43,7 @@ test('the governor may sign an order that assigns the governor an additional dut
 })
 
 test('when a user enters a paper-signed order about their own pay, a second person must verify the order and any change to it', async (t) => {
-  const {deps, order, nobody, provinceId, clerk, auditor, send} = await hrPaperOffice(t)
+  const {deps, order, nobody, provinceId, clerk, auditor, send} = await setUpHrOfficeForPaperEntry(t)
   const client = nobody.as((await person(deps, {roles: ['hr-officer'], unitId: provinceId, name: clerk.name})).cookie)
   const path = await order()
   const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
@@ -62,7 +62,7 @@ test('when a user enters a paper-signed order about their own pay, a second pers
 })
 
 test('when a user enters their own secondment order, the person who verifies it sees the destination unit and end date', async (t) => {
-  const {post, pen, hr, auditor, treasury} = await hrPaperOffice(t, {untied: true})
+  const {post, pen, hr, auditor, treasury} = await setUpHrOfficeForPaperEntry(t, {untied: true})
   const path = await post('/personnel/orders', {kind: 'second', subject: 'ให้ช่วยราชการ', effectiveOn: '1/2/2570'})
   await post(`${path}/lines`, {officialId: hr.officialId, toUnitId: treasury, untilOn: '31/3/2570'})
   const comparison = (await pen(path, 'approve')).location ?? ''
@@ -71,7 +71,7 @@ test('when a user enters their own secondment order, the person who verifies it 
 })
 
 test('a user’s own leave or agreement recorded from paper needs verification by a second person', async (t) => {
-  const {deps, leave, agreement, send, hr, home, auditor} = await hrPaperOffice(t, {untied: true})
+  const {deps, leave, agreement, send, hr, home, auditor} = await setUpHrOfficeForPaperEntry(t, {untied: true})
   await confirmAsSecondPerson(auditor.client, await leave({}, hr))
   const {id} = await deps.db.selectFrom('officialLeave').select('id').executeTakeFirstOrThrow()
   t.is((await send(`/personnel/leave/${id}/mistake`, {wrong: 'leave', why: 'พิมพ์ผิด'}, [])).status, 403)
@@ -84,7 +84,7 @@ test('a user’s own leave or agreement recorded from paper needs verification b
  * and HR's proposal is ready.
  */
 async function withRound(t: ExecutionContext) {
-  const office = await hrPaperOffice(t, {untied: true})
+  const office = await setUpHrOfficeForPaperEntry(t, {untied: true})
   const {deps, client, scores, send, page, pen, hr, auditor, governor} = office
   const {admin, secretary, clerk, chief, treasurer, deputy} = office
   const list = await send(await scores(hr, auditor, admin, secretary, clerk, chief, treasurer, deputy, governor), {
@@ -103,8 +103,8 @@ async function withRound(t: ExecutionContext) {
       .insertInto('leaveStatement')
       .values({id: newId(), unitId, ...stated})
       .execute()
-  await save(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
-  const round = await save(`${roundsPath}/new`, {round: '2026-10-01-officials'})
+  await save(`${salaryRoundsTestPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
+  const round = await save(`${salaryRoundsTestPath}/new`, {round: '2026-10-01-officials'})
   await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
   for (const [{officialId}, status] of [
     [hr, 403],
@@ -135,7 +135,7 @@ test('a user can enter a paper-signed salary order that gives them the standard 
 
   t.deepEqual([signed.status, isAwaitingVerification(signed)], [303, false])
   await save(`${href}/issue`)
-  t.is((await alertTexts(auditor.client)).filter((text) => text.includes('ตามตารางร้อยละ')).length, 1)
+  t.is((await readOpenAlertTexts(auditor.client)).filter((text) => text.includes('ตามตารางร้อยละ')).length, 1)
   await runJobs(deps)
   for (const paper of [`${round}/letters/print`, publicationPath(round.split('/').at(-1) ?? '')])
     t.true((await client.get(paper)).text.includes(`(${governor.name})`), paper)
@@ -155,18 +155,18 @@ test('a paper-signed salary order that gives the user entering it an individuall
 })
 
 test('a governor’s signature dated before the governor took office raises an unverified-signer alert', async (t) => {
-  const {deps, round, announce, governor, auditor, client} = await hrPaperOffice(t)
+  const {deps, round, announce, governor, auditor, client} = await setUpHrOfficeForPaperEntry(t)
   await deps.db.updateTable('officialPosting').set({positionSince: '2026-10-01'}).execute()
   const path = await round()
   t.is((await announce(path, {doneOn: '25/9/2569'})).status, 303)
-  t.true((await alertTexts(auditor.client)).join().includes(governor.name))
+  t.true((await readOpenAlertTexts(auditor.client)).join().includes(governor.name))
   t.true((await client.get(`${path}/print`)).text.includes(`(${governor.name})`))
 })
 
 test('a head of HR without a colleague can enter their own score, which takes effect once a second person verifies it', async (t) => {
-  const {deps, send, page, hr, auditor} = await hrPaperOffice(t)
-  await send(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
-  await send(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
+  const {deps, send, page, hr, auditor} = await setUpHrOfficeForPaperEntry(t)
+  await send(`${salaryRoundsTestPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
+  await send(`${salaryRoundsTestPath}/new`, {round: '2026-10-01-officials'}, [])
   const line = () =>
     deps.db.selectFrom('salaryLine').selectAll().where('officialId', '=', hr.officialId).executeTakeFirstOrThrow()
   const sent = await send((await page(salaryLinePath((await line()).id))).answer, {score: '88.5'}, [])
@@ -179,7 +179,7 @@ test('a head of HR without a colleague can enter their own score, which takes ef
 })
 
 test('an unverified-signer alert about leave cannot be acknowledged by the person who took or recorded the leave', async (t) => {
-  const {leave, hr, auditor} = await hrPaperOffice(t)
+  const {leave, hr, auditor} = await setUpHrOfficeForPaperEntry(t)
   await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'}, auditor)
   t.like(await readOpenAlerts(auditor.client), [{id: null}])
   await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'})

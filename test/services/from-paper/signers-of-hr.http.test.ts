@@ -4,16 +4,16 @@ import {leavePath} from '#modules/personnel/leave/leave.ts'
 import {type TestResponse, testDeps} from '../../support/app.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
-import {readLastPaperAct} from '../../support/performance/paper-rounds.ts'
+import {readLastActionSignedOnPaper} from '../../support/performance/paper-rounds.ts'
 import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {
   extractFieldError,
   type HrPaperOffice,
-  hrPaperOffice,
   provinceIssuerInput,
+  setUpHrOfficeForPaperEntry,
 } from '../../support/personnel/hr-papers.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
-import {alertTexts} from '../../support/services/alerts.ts'
+import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 type Who = 'governor' | 'treasurer' | 'clerk'
 
@@ -132,7 +132,8 @@ const rows: Record<string, Row> = {
     async open({agreement, send, client}) {
       const path = await agreement()
       await send(`${path}/from-paper`, {doneOn: '16/10/2569'})
-      return async (signer) => send((await readLastPaperAct(client, path)).correct, {doneOn, signer, reason}, [])
+      return async (signer) =>
+        send((await readLastActionSignedOnPaper(client, path)).correct, {doneOn, signer, reason}, [])
     },
   },
   'an agreement’s maker': {
@@ -209,7 +210,7 @@ quick(test)('every HR action recorded from paper has a signer test case, or has 
 
 for (const [title, {act, field, able, concerned, open}] of Object.entries(rows))
   test(`${title}: the recorder, the person concerned and an official without authority are each rejected as signer`, async (t) => {
-    const office = await hrPaperOffice(t)
+    const office = await setUpHrOfficeForPaperEntry(t)
     const sign = await open(office)
     const refusal = async ({name}: {name: string}) => extractFieldError(await sign(name), field)
     const typist = await refusal(office.hr)
@@ -223,5 +224,5 @@ for (const [title, {act, field, able, concerned, open}] of Object.entries(rows))
     t.is(answer.status, 303, extractErrorText(answer.text))
     t.false(isAwaitingVerification(answer))
     t.true((await office.auditor.client.get('/recorded-later')).text.includes(signer))
-    t.deepEqual(await alertTexts(office.auditor.client), [])
+    t.deepEqual(await readOpenAlertTexts(office.auditor.client), [])
   })

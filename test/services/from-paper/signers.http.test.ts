@@ -6,7 +6,12 @@ import {postAccepted} from '../../support/audit/audit-plans.ts'
 import {auditSignerCases} from '../../support/audit/audit-signers.ts'
 import {riskResultInput} from '../../support/control/paper-year.ts'
 import {quick} from '../../support/marks.ts'
-import {controlYear, seatedCommittee, submitAcceptedWithScan, today} from '../../support/services/paper-acts.ts'
+import {
+  createCommitteeOfOfficeHolders,
+  createControlReportAndRiskPlan,
+  submitAcceptedWithScan,
+  today,
+} from '../../support/services/paper-acts.ts'
 import {declareSignerTests, type SignerTestCase} from '../../support/services/signer-table.ts'
 
 const fields = {doneOn: today}
@@ -22,7 +27,7 @@ const rows: SignerTestCase[] = [
     ([act, paper]): SignerTestCase => ({
       act,
       async open(t, office) {
-        const year = await controlYear(t, office)
+        const year = await createControlReportAndRiskPlan(t, office)
         return {typist: year.typist, path: `${year[paper]}/from-paper`, fields}
       },
     }),
@@ -37,7 +42,7 @@ const rows: SignerTestCase[] = [
       act: 'control-assessment-sent',
       via: head,
       async open(t, office) {
-        const {typist, assessment} = await controlYear(t, office, office[agency])
+        const {typist, assessment} = await createControlReportAndRiskPlan(t, office, office[agency])
         return {typist, signer: office[head], path: `${assessment}/from-paper`, fields}
       },
     }),
@@ -45,7 +50,7 @@ const rows: SignerTestCase[] = [
   {
     act: 'risk-results-reported',
     async open(t, office) {
-      const {typist, plan} = await controlYear(t, office)
+      const {typist, plan} = await createControlReportAndRiskPlan(t, office)
       await submitAcceptedWithScan(t, typist, `${plan}/from-paper`, {...fields, signer: office.governor.name})
       const {id} = await office.deps.db.selectFrom('plannedRisk').select('id').executeTakeFirstOrThrow()
       await submitAcceptedWithScan(t, typist, `${plan}/risks/${id}/result`, riskResultInput, [])
@@ -58,7 +63,7 @@ const rows: SignerTestCase[] = [
       typist: office.secretary,
       signer: office.treasurer,
       path: '/meetings/from-paper',
-      fields: {doneOn: '18/11/2569', number: '4', committeeId: await seatedCommittee(t, office)},
+      fields: {doneOn: '18/11/2569', number: '4', committeeId: await createCommitteeOfOfficeHolders(t, office)},
     }),
   },
   {

@@ -8,10 +8,10 @@ import {loadApprovalKinds} from '#services/approvals'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {type Client, type TestResponse, testDeps} from '../../support/app.ts'
-import {readPaperActs, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {readActionsSignedOnPaper, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditSignerCases} from '../../support/audit/audit-signers.ts'
-import {dismissComplaintInput, openFourAccountCase} from '../../support/integrity/small-case.ts'
+import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/integrity/small-case.ts'
 import {quick} from '../../support/marks.ts'
 import {endRoles} from '../../support/people.ts'
 import {
@@ -22,13 +22,13 @@ import {
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {type HrPaperOffice, hrPaperOffice} from '../../support/personnel/hr-papers.ts'
-import {roundsPath} from '../../support/salary/salary.ts'
-import {alertTexts} from '../../support/services/alerts.ts'
+import {type HrPaperOffice, setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
+import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
+import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {
-  auditUnderWay,
-  controlYear,
-  earlierFinding,
+  createAuditInFieldwork,
+  createControlReportAndRiskPlan,
+  importUnansweredFinding,
   submitAcceptedWithScan,
   today,
 } from '../../support/services/paper-acts.ts'
@@ -74,7 +74,7 @@ async function signOpenRequest(
 }
 
 async function reportedAudit(t: ExecutionContext, office: HrPaperOffice) {
-  const engagement = await auditUnderWay(t, office)
+  const engagement = await createAuditInFieldwork(t, office)
   const days = {fieldworkEndedOn: '30/11/2569', reportSubmittedOn: '15/12/2569'}
   await submitAcceptedWithScan(t, office.auditor, `${engagement}/report/from-paper`, {...signedBy(office), ...days})
   return engagement
@@ -105,7 +105,7 @@ const cases = (
   ([about, second]): Row => ({
     ...{kind: 'discipline', about, second},
     type: async (_, office) =>
-      (await openFourAccountCase(office, office[about])).record('screened', dismissComplaintInput),
+      (await openComplaintInMinimalOffice(office, office[about])).record('screened', dismissComplaintInput),
   }),
 )
 
@@ -180,7 +180,7 @@ const rows: Row[] = [
     async type(t, office) {
       const {deps, auditor} = office
       const engagementId = idFromPath(await reportedAudit(t, office))
-      const finding = `/audit/findings/${await earlierFinding(t, office)}`
+      const finding = `/audit/findings/${await importUnansweredFinding(t, office)}`
       await deps.db.updateTable('finding').set({engagementId}).execute()
       const {location} = await submitAcceptedWithScan(t, auditor, `${finding}/editions/withdrawal`, {reason}, [])
       await postAccepted(t, auditor, `${location?.split('?')[0]}/proposal`, {route: 'governor', note: ''})
@@ -194,12 +194,12 @@ const rows: Row[] = [
       // This office gives the internal control role to its committee secretary.
       const {deps, secretary: typist, provinceId} = office
       await endRoles(deps, typist.accountId, {roles: ['committee-secretary', 'control-secretary'], unitId: provinceId})
-      const {plan} = await controlYear(t, office, office.treasury, typist)
+      const {plan} = await createControlReportAndRiskPlan(t, office, office.treasury, typist)
       await submitAcceptedWithScan(t, typist, `${plan}/from-paper`, signedBy(office))
       await submitAcceptedWithScan(
         t,
         typist,
-        (await readPaperActs(typist.client, plan))[0]?.withdraw ?? '',
+        (await readActionsSignedOnPaper(typist.client, plan))[0]?.withdraw ?? '',
         {reason},
         [],
       )
@@ -222,7 +222,7 @@ const rows: Row[] = [
     second: 'auditor',
     async type(t, office) {
       const {deps, hr, clerk} = office
-      const {path, record: recordStep} = await openFourAccountCase(office, clerk)
+      const {path, record: recordStep} = await openComplaintInMinimalOffice(office, clerk)
       await recordStep('screened', dismissComplaintInput)
       await deps.db.updateTable('docket').set({receivedOn: '2010-01-04', closedOn: '2010-02-01'}).execute()
       await postAccepted(t, hr, '/duties/privacy/retention/docket/list', {records: idFromPath(path)})
@@ -338,8 +338,8 @@ const rows: Row[] = [
     kind: 'own-increase-answered',
     second: 'auditor',
     async type(_, {deps, send: sendForm, page, hr}) {
-      await sendForm(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
-      await sendForm(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
+      await sendForm(`${salaryRoundsTestPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
+      await sendForm(`${salaryRoundsTestPath}/new`, {round: '2026-10-01-officials'}, [])
       const own = deps.db.selectFrom('salaryLine').select('id').where('officialId', '=', hr.officialId)
       return sendForm(
         (await page(salaryLinePath((await own.executeTakeFirstOrThrow()).id))).answer,
@@ -377,7 +377,7 @@ const withoutScan = [
 
 for (const {kind, about, second, type} of rows)
   test(`${kind}${about ? ` about ${about}` : ''} recorded from paper is verified by the ${second} account`, async (t) => {
-    const office = await hrPaperOffice(t, {untied: byUntiedAccount.includes(kind)})
+    const office = await setUpHrOfficeForPaperEntry(t, {untied: byUntiedAccount.includes(kind)})
     const sent = await type(t, office)
     t.true(isAwaitingVerification(sent), `${sent.status} ${extractFormErrors(sent.text)}`)
     const path = sent.location ?? ''
@@ -407,12 +407,12 @@ quick(test)(
 )
 
 test('a pending entry that no longer needs a second person can still be confirmed, and then raises no alert', async (t) => {
-  const office = await hrPaperOffice(t)
+  const office = await setUpHrOfficeForPaperEntry(t)
   const {deps, hr, auditor, secretary, clerk} = office
-  const {path, record: recordStep} = await openFourAccountCase(office, clerk, {what: `ร่วมกับ ${auditor.name}`})
+  const {path, record: recordStep} = await openComplaintInMinimalOffice(office, clerk, {what: `ร่วมกับ ${auditor.name}`})
   const sent = await recordStep('screened', dismissComplaintInput)
   await deps.db.updateTable('docketBar').set({liftedReason: 'ชื่อพ้อง'}).where('why', '=', 'named').execute()
   await confirmAsSecondPerson(secretary.client, sent)
   t.is((await readPageJson(hr, path)).steps[0].fromPaper.note, `ตรวจเทียบโดย ${secretary.name}`)
-  t.deepEqual(await alertTexts(auditor.client), [])
+  t.deepEqual(await readOpenAlertTexts(auditor.client), [])
 })

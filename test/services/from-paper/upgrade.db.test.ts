@@ -1,12 +1,12 @@
 import test from 'ava'
 import {migrate} from '#core'
 import {up} from '../../../migrations/0147-paper-signers.ts'
-import {releasedDatabase} from '../../support/released.ts'
+import {openReleasedDatabase} from '../../support/released.ts'
 import {releasedFormats} from '../../support/released-formats.ts'
 
 for (const format of releasedFormats)
   test(`format ${format}: the upgrade creates exactly one paper record for each handwritten signature, with the signer’s name`, async (t) => {
-    const db = await releasedDatabase(t, format)
+    const db = await openReleasedDatabase(t, format)
     const steps = await db
       .selectFrom('decisionStep')
       .select(['id as partId', 'signedByName as signer', 'signedBy as signerId', 'signedOn as doneOn'])

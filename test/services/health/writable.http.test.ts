@@ -5,7 +5,7 @@ import {addMs} from '#lib'
 import {healthMiddleware} from '#web'
 import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl, onceOf, onServer} from '../../support/database.ts'
-import {privateServer} from '../../support/servers/mariadb.ts'
+import {startTestDatabaseServer} from '../../support/servers/mariadb.ts'
 
 const ok = {status: 200, text: '{"status":"ok"}'}
 const cannotWrite = {status: 503, text: '{"status":"cannot-write"}'}
@@ -44,7 +44,7 @@ onceOf(test)(
 
 onServer(test)('/health returns 503 while the database server is read-only or blocks writes', async (t) => {
   t.timeout(120_000)
-  const server = await privateServer(['--log-bin-trust-function-creators=1'])
+  const server = await startTestDatabaseServer(['--log-bin-trust-function-creators=1'])
   t.teardown(server.stop)
   const root = openDatabase(`${server.address}/mysql`)
   t.teardown(() => root.destroy())

@@ -13,7 +13,7 @@ import {guideNames, loadManualPage, type ManualPage} from '#services/help/manual
 import {nightlyJobKinds} from '#services/jobs/job.ts'
 import {settingKeys} from '#services/settings/setting.ts'
 import type {Lang} from '#thai'
-import {addresses} from '../../support/addresses.ts'
+import {accessByRoute} from '../../support/addresses.ts'
 
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found)
 const textOf = ({file}: ManualPage) => readText(`docs/${file}`)
@@ -25,7 +25,7 @@ const labelsIn = (lang: Lang) =>
   once(() => new Set(textsOf(readMessageAreas(lang)).map((text) => text.replace(/\{\{.*?\}\}/g, '…'))))
 const labels = {th: labelsIn('th'), en: labelsIn('en')}
 
-const routes = Object.keys(addresses).flatMap((address) =>
+const routes = Object.keys(accessByRoute).flatMap((address) =>
   address.startsWith('GET ') ? [address.slice(4).split('/')] : [],
 )
 

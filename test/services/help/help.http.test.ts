@@ -45,10 +45,13 @@ once('help for a page that several roles use shows the tasks of the reader’s o
   t.false((await guidesAt('auditor')).includes('/help/hr'))
 })
 
-once('on a meeting’s help page, a committee member sees the instructions for members before those for the secretary', async (t) => {
-  const {sections} = (await (await reader(t)).getJson('/help?page=/meetings/:id&lang=en')).json()
-  t.regex(sections[0].title, /reply to an invitation/)
-})
+once(
+  'on a meeting’s help page, a committee member sees the instructions for members before those for the secretary',
+  async (t) => {
+    const {sections} = (await (await reader(t)).getJson('/help?page=/meetings/:id&lang=en')).json()
+    t.regex(sections[0].title, /reply to an invitation/)
+  },
+)
 
 once('search finds a help topic by Thai or English keywords', async (t) => {
   const auditor = await reader(t, 'auditor')

@@ -8,7 +8,7 @@ import {person} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
-import {approvalOffice, postPaperSignature} from '../../support/services/paper-office.ts'
+import {postPaperSignature, setUpApprovalOffice} from '../../support/services/paper-office.ts'
 import {readRecordTrail} from '../../support/services/stored-files.ts'
 
 test('only HR and the Chief of the Provincial Office see who viewed a personnel file or exported the register, except that officials see who viewed their own file', async (t) => {
@@ -36,7 +36,7 @@ test('only HR and the Chief of the Provincial Office see who viewed a personnel 
 })
 
 test('views of an approval request and downloads of its scan are shown to the submitter, but not to other approvers', async (t) => {
-  const papers = await approvalOffice(t)
+  const papers = await setUpApprovalOffice(t)
   const {clerk, governor, staff} = papers
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
   const paper = await papers.proposed({route: 'deputy'})

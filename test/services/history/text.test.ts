@@ -3,7 +3,7 @@ import {join} from 'node:path'
 import test from 'ava'
 import {formatTrailActor, langs, translator} from '#core'
 import {readText} from '#lib'
-import {describeValue, findTrailFieldLabel} from '#services/history'
+import {findTrailFieldLabel, formatAuditFieldValue} from '#services/history'
 
 const typesIn = (text: string) =>
   [...text.matchAll(/\btype: '([a-z-]+\.[a-z-]+\.[a-z-]+)'/g)].map(([, type = '']) => type)
@@ -38,7 +38,7 @@ test('an event’s actor is shown by name, and the system and the command line b
 test('a value stored in an audit trail event is shown as readable text, or omitted if it has no readable form', (t) => {
   const names = (subject: string, id: string) =>
     subject === 'Unit' && id === '01ARZ3NDEKTSV4RRFFQ69G5FAV' ? 'สำนักงานคลังจังหวัดมุกดาหาร' : null
-  const say = (field: string, value: unknown) => describeValue(field, value, 'th', names)
+  const say = (field: string, value: unknown) => formatAuditFieldValue(field, value, 'th', names)
   t.is(say('salary', 2547000), '25,470 บาท')
   t.is(say('fiscalYear', 2570), '2570')
   t.is(say('size', 1234567), '1,234,567')
@@ -52,8 +52,8 @@ test('a value stored in an audit trail event is shown as readable text, or omitt
   t.is(say('names', ['ก', 'ข']), 'ก, ข')
   t.is(say('inner', {secret: 1}), undefined)
   t.is(say('name', ''), null)
-  t.is(describeValue('state', 'draft', 'en', names, {messages: 'finding'}), 'Draft')
-  t.is(describeValue('title', 'draft', 'en', names, {messages: 'finding'}), 'draft')
+  t.is(formatAuditFieldValue('state', 'draft', 'en', names, {messages: 'finding'}), 'Draft')
+  t.is(formatAuditFieldValue('title', 'draft', 'en', names, {messages: 'finding'}), 'draft')
   t.is(findTrailFieldLabel('Import', 'changed', translator('en')), 'Changed')
   t.is(findTrailFieldLabel('Check', 'changed', translator('en')), 'Changed results')
   t.is(findTrailFieldLabel('Setting', 'secretInternal', translator('th')), null)

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Deps, recordKinds} from '#core'
 import {newId} from '#lib'
 import {listReadableEvents, loadReadableRecordSets} from '#services/history'
-import {findPageAmongNewest, minIdAtInstant} from '#services/history/trail-list.store.ts'
+import {findPageOfRecentEvents, minIdAtInstant} from '#services/history/trail-list.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person, type TestPerson} from '../../support/people.ts'
@@ -69,7 +69,7 @@ test('the shortcut that scans only the newest events returns the same page as th
   ])
   const all = await seen(deps, reader)
   const pageAt = (at: number) =>
-    findPageAmongNewest(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
+    findPageOfRecentEvents(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
   for (const at of [0, 2, 6]) t.deepEqual(await pageAt(at), all.slice(at, at + 3))
   t.is(await pageAt(3), null)
 })

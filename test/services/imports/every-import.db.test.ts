@@ -9,27 +9,27 @@ import {leaveTotalsPath} from '#modules/personnel'
 import {findUploadedTable} from '#services/imports'
 import {runJobs} from '#services/jobs'
 import {type Client, testDeps} from '../../support/app.ts'
-import {ledgerInFieldwork} from '../../support/audit/analysis.ts'
-import {auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
-import {paperWithTickSheet} from '../../support/audit/tick-sheets.ts'
+import {setUpEngagementWithLedger} from '../../support/audit/analysis.ts'
+import {setUpAuditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {setUpWorkingPaperWithSampleTests} from '../../support/audit/tick-sheets.ts'
 import {committeeWithMembers} from '../../support/committee/meetings.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {onceOf} from '../../support/database.ts'
-import {dutyOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {earlierFindingCsvLines, findingHeadings, planItemCsvLines} from '../../support/moving-in/audit.ts'
+import {earlierFindingCsvLines, findingImportCsvHeader, planItemCsvLines} from '../../support/moving-in/audit.ts'
 import {callerForTestAccount} from '../../support/people.ts'
 import {agreementOffice} from '../../support/performance/agreements.ts'
-import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {leaveOffice} from '../../support/personnel/leave.ts'
+import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+import {setUpOfficeForLeaveTests} from '../../support/personnel/leave.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
-import {salaryOffice} from '../../support/salary/salary.ts'
-import {importFacts} from '../../support/services/import-facts.ts'
+import {setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
+import {importTestExpectations} from '../../support/services/import-facts.ts'
 import {
   followToImportPreview,
-  importingOffice,
+  setUpTableImportOffice,
   uploadAndPreview,
   uploadCsvLines,
 } from '../../support/services/sent-tables.ts'
@@ -59,12 +59,12 @@ const officials = [
 
 const byHr =
   (path: string, lines: string[], fields = {}) =>
-  async (t: ExecutionContext) => ({...(await importingOffice(t, 'hr-officer')), path, lines, fields})
+  async (t: ExecutionContext) => ({...(await setUpTableImportOffice(t, 'hr-officer')), path, lines, fields})
 
 const byAuditor =
   (path: string, lines: string[], fields = {}) =>
   async (t: ExecutionContext) => {
-    const {deps, chief, plan} = await auditUnitWithDraftPlan(t)
+    const {deps, chief, plan} = await setUpAuditUnitWithDraftPlan(t)
     return {deps, client: chief.client, path: path.replace(':plan', plan), lines, fields}
   }
 
@@ -89,7 +89,7 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
   ]),
   'plan-items': byAuditor(':plan/import', planItemCsvLines(agency)),
   'earlier-findings': byAuditor('/audit/findings/import', [
-    findingHeadings,
+    findingImportCsvHeader,
     ...earlierFindingCsvLines(agency).slice(0, 2),
   ]),
   universe: byAuditor('/audit/universe/import', ['หน่วยรับตรวจ,ชื่อ,ประเภท', `${agency},ขุดลอกคลอง,โครงการ`], {
@@ -111,10 +111,10 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
   ]),
   async units(t) {
     const lines = ['ชื่อหน่วยงาน,อยู่ภายใต้,กระทรวง,ประเภทหน่วยงาน', 'จังหวัดยโสธร,,กระทรวงมหาดไทย,province']
-    return {...(await importingOffice(t, 'administrator')), path: '/personnel/units/import', lines}
+    return {...(await setUpTableImportOffice(t, 'administrator')), path: '/personnel/units/import', lines}
   },
   async annex(t) {
-    const {deps, client} = await importingOffice(t, 'hr-officer')
+    const {deps, client} = await setUpTableImportOffice(t, 'hr-officer')
     const {location} = await client.post('/personnel/orders', {
       kind: 'relocate',
       subject: 'ย้าย',
@@ -124,12 +124,12 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     return {deps, client, path: `${location}/annexes`, lines, unmatched: true}
   },
   async 'leave-totals'(t) {
-    const {deps, clerk: client} = await leaveOffice(t)
+    const {deps, clerk: client} = await setUpOfficeForLeaveTests(t)
     const lines = ['ชื่อ-สกุล,มาสาย', 'สมชาย ใจดี,1', `${stranger},2`]
     return {deps, client, path: `${leaveTotalsPath('2026-10-01')}/import`, lines, unmatched: true}
   },
   async decorations(t) {
-    const {deps, hr: client} = await hrDesk(t)
+    const {deps, hr: client} = await setUpPersonnelOrderOffice(t)
     const lines = ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'สมชาย ใจดี,ต.ม.,28/7/2562', `${stranger},ต.ช.,28/7/2562`]
     return {deps, client, path: '/duties/decorations/import', lines, unmatched: true}
   },
@@ -142,20 +142,20 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     return {deps, client: hr.client, path: `${await drafted()}/imports/indicators`, lines, unmatched: true}
   },
   async 'appraisal-scores'(t) {
-    const {deps, hr: client, path} = await salaryOffice(t)
+    const {deps, hr: client, path} = await setUpSalaryRoundOffice(t)
     return {deps, client, path: `${path}/paper-scores`, lines: scores}
   },
   async 'salary-scores'(t) {
-    const {deps, hr: client, confirmTable, begin} = await salaryOffice(t)
+    const {deps, hr: client, confirmTable, begin} = await setUpSalaryRoundOffice(t)
     await confirmTable()
     return {deps, client, path: `${(await begin()).round}/scores`, lines: scores, replaces: true}
   },
   async 'duty-list'(t) {
-    const {deps, hr: client, year} = await dutyOffice(t)
+    const {deps, hr: client, year} = await setUpYearlyDutiesOffice(t)
     return {deps, client, path: `${(await year('ethics')).address}/workbook`, lines: ['ข้อ,รายการ', '1,ประกาศเจตนารมณ์']}
   },
   async ledger(t) {
-    const {deps, auditor, address} = await paperWithTickSheet(t, 'paper')
+    const {deps, auditor, address} = await setUpWorkingPaperWithSampleTests(t, 'paper')
     const lines = ['เลขที่เอกสาร,วันที่,ผู้รับเงิน,จำนวนเงิน', '1,18/11/2569,ร้านช่าง,500']
     return {
       deps,
@@ -166,7 +166,7 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     }
   },
   async population(t) {
-    const {deps, auditor, paper} = await ledgerInFieldwork(t, 'payments', [])
+    const {deps, auditor, paper} = await setUpEngagementWithLedger(t, 'payments', [])
     const fields = {population: 'workbook', column: 'ฎีกา', size: '1', method: 'random'}
     return {
       deps,
@@ -182,7 +182,7 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
       deps,
       auditor: {client, cookie},
       path,
-    } = await paperWithTickSheet(t, 'paper')
+    } = await setUpWorkingPaperWithSampleTests(t, 'paper')
     const {headings, rows} = await readCleanTable(
       await (await fetch(`${client.url}${path}/sheet.xlsx`, {headers: {cookie}})).bytes(),
     )
@@ -224,7 +224,7 @@ test('an additional recommendation for a previously imported finding is imported
 quick(once)('every registered import has a sample upload in this test file', async (t) => {
   const kinds = (await testDeps(t)).modules.flatMap(({imports = {}}) => Object.keys(imports))
   t.deepEqual(Object.keys(samples).sort(), kinds.sort())
-  t.deepEqual(Object.keys(importFacts).sort(), kinds)
+  t.deepEqual(Object.keys(importTestExpectations).sort(), kinds)
 })
 
 for (const [kind, sampleIn] of Object.entries(samples))
@@ -253,7 +253,7 @@ for (const [kind, sampleIn] of Object.entries(samples))
     if (!replaces) t.like(await preview(), {taken: 0, problems: null, rows: {known: {0: 2}}})
   })
 
-for (const [kind, {titles}] of Object.entries(importFacts)) {
+for (const [kind, {titles}] of Object.entries(importTestExpectations)) {
   if (typeof titles === 'string') continue
   once(`the import ${kind} asks about a title that names another year, period or agency`, async (t) => {
     const {deps, client, path, lines, fields} = await samples[kind]!(t)
@@ -284,18 +284,21 @@ for (const kind of ['leave-totals', 'appraisal-scores', 'salary-scores'])
     t.like(await readSheets(await file.bytes()), [{name: 'ต.ค. 2569 - มี.ค. 2570'}])
   })
 
-once('when an uploaded table’s title names another period, an API client gets a warning and is not asked to confirm', async (t) => {
-  const {client, path, lines} = await samples['leave-totals']!(t)
-  const bytes = Buffer.from(['วันลา เมษายน - กันยายน 2570', ...lines.slice(0, 2)].join('\n'))
-  t.is((await client.upload(path, {}, {field: 'file', name: 'ก.csv', bytes})).location, leaveTotalsPath('2026-10-01'))
-  const body = new FormData()
-  body.append('file', new Blob([bytes]), 'ก.csv')
-  const headers = {cookie: client.cookie ?? '', origin: client.url, accept: 'application/json'}
-  const answer = await fetch(client.url + path, {method: 'POST', body, headers})
-  t.regex(await answer.text(), /"remarks":\["ระบบรวม “วันลา เมษายน - กันยายน 2570” ไว้ด้วย/)
-})
+once(
+  'when an uploaded table’s title names another period, an API client gets a warning and is not asked to confirm',
+  async (t) => {
+    const {client, path, lines} = await samples['leave-totals']!(t)
+    const bytes = Buffer.from(['วันลา เมษายน - กันยายน 2570', ...lines.slice(0, 2)].join('\n'))
+    t.is((await client.upload(path, {}, {field: 'file', name: 'ก.csv', bytes})).location, leaveTotalsPath('2026-10-01'))
+    const body = new FormData()
+    body.append('file', new Blob([bytes]), 'ก.csv')
+    const headers = {cookie: client.cookie ?? '', origin: client.url, accept: 'application/json'}
+    const answer = await fetch(client.url + path, {method: 'POST', body, headers})
+    t.regex(await answer.text(), /"remarks":\["ระบบรวม “วันลา เมษายน - กันยายน 2570” ไว้ด้วย/)
+  },
+)
 
-for (const [kind, {exports}] of Object.entries(importFacts)) {
+for (const [kind, {exports}] of Object.entries(importTestExpectations)) {
   if (typeof exports === 'string') continue
   once(`the import ${kind} reads the headings of Mukda's own files in both languages`, async (t) => {
     const {deps, client, path, lines, fields} = await samples[kind]!(t)

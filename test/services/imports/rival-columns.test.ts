@@ -1,21 +1,21 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
-import {type ImportAnswers, openQuestions, readTable, type TableForm} from '#lib/tables'
+import {type ImportAnswers, type ImportTableDefinition, listUnansweredImportQuestions, readTable} from '#lib/tables'
 import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
-import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
+import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {isReusableAnswer} from '#services/imports/answer/answer.ts'
 
 const today = '2027-01-15'
 
-function read(form: TableForm, lines: Cell[][], answers: ImportAnswers = {}) {
+function read(form: ImportTableDefinition, lines: Cell[][], answers: ImportAnswers = {}) {
   const sheet = {name: 'ก', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
   const {reading, rows} = readTable([sheet], form, {answers, today})
-  const open = openQuestions(reading)
+  const open = listUnansweredImportQuestions(reading)
   return {open, columns: open.map(({column}) => column), values: rows[0]?.values, problems: reading.problems}
 }
 
-const contracts = ledgerImportForm('contracts') as TableForm
-const payments = ledgerImportForm('payments') as TableForm
+const contracts = ledgerImportForm('contracts') as ImportTableDefinition
+const payments = ledgerImportForm('payments') as ImportTableDefinition
 
 test('in a file from the e-GP procurement system, the amount is read from the contract’s column and not from the project total', (t) => {
   const {columns, values} = read(contracts, [
@@ -70,7 +70,7 @@ test('the import asks which column to use when two common headings match the sam
     ['2/12/2568', '9/12/2568', 700],
   ]
   t.deepEqual(read(payments, days).columns, ['วันที่เอกสาร', 'วันที่จ่าย'])
-  const officials = officialsForm([], today) as TableForm
+  const officials = buildPersonnelImportFormat([], today) as ImportTableDefinition
   const optional = {...officials, columns: officials.columns.map((column) => ({...column, needed: false}))}
   const {columns, values} = read(optional, [
     ['ชื่อ', 'นามสกุล', 'เงินเดือน', 'อัตราเงินเดือน', 'วุฒิ', 'ระดับการศึกษา'],
@@ -90,5 +90,8 @@ test('an empty column, a tax column, or a loan amount beside the outstanding bal
     ['วันที่', 'จำนวนเงินยืม', 'คงค้าง'],
     ['2/12/2568', 700, 150],
   ]
-  t.like(read(ledgerImportForm('advances') as TableForm, lent), {columns: {length: 0}, values: {amount: '150'}})
+  t.like(read(ledgerImportForm('advances') as ImportTableDefinition, lent), {
+    columns: {length: 0},
+    values: {amount: '150'},
+  })
 })

@@ -7,10 +7,10 @@ import type {Cell, Sheet} from '#lib/sheets'
 import {
   buildAuditImportTarget,
   type ImportAnswers,
+  type ImportTableDefinition,
   type ImportTarget,
-  openQuestions,
+  listUnansweredImportQuestions,
   readTable,
-  type TableForm,
   unattendedImportAnswers,
 } from '#lib/tables'
 
@@ -23,7 +23,7 @@ const sheetOf = (rows: Cell[][], name = 'Sheet1'): Sheet => ({
 })
 
 function read(sheets: Sheet[], target: ImportTarget = nineMonths, answers: ImportAnswers = {}, fileName = '') {
-  const form: TableForm = {
+  const form: ImportTableDefinition = {
     name: 'results',
     target,
     columns: [
@@ -32,7 +32,11 @@ function read(sheets: Sheet[], target: ImportTarget = nineMonths, answers: Impor
     ],
   }
   const {rows, reading} = readTable(sheets, form, {answers, today: '2027-07-05', fileName})
-  return {values: rows.map(({values}) => values.value), open: openQuestions(reading), remarks: reading.remarks}
+  return {
+    values: rows.map(({values}) => values.value),
+    open: listUnansweredImportQuestions(reading),
+    remarks: reading.remarks,
+  }
 }
 
 const plain = [

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, type Module, transact} from '#core'
 import {Refusal} from '#lib'
-import {type JobRunner, jobProgress, jobs, runJobs, scheduleJob} from '#services/jobs'
+import {type JobRunner, jobs, loadJobProgress, runJobs, scheduleJob} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
@@ -137,13 +137,13 @@ test('a job’s status, progress and error can be looked up by id, regardless of
   const seen: unknown[] = []
   const deps = await withRunner(t, async (p, {id, progress}) => {
     progress(0.4, {key: 'job.state.running'})
-    seen.push(await jobProgress(p.db, id))
+    seen.push(await loadJobProgress(p.db, id))
     throw new Refusal('conflict', {key: 'refusal.conflict'})
   })
   const id = await scheduleJob(deps.db, {kind})
-  t.like(await jobProgress(deps.db, id), {state: 'waiting', percent: 0, said: null, error: null})
+  t.like(await loadJobProgress(deps.db, id), {state: 'waiting', percent: 0, said: null, error: null})
   await runJobs(deps)
   t.deepEqual(seen, [{state: 'running', percent: 40, said: {key: 'job.state.running'}, error: null}])
-  t.like(await jobProgress(deps.db, id), {state: 'failed', error: {key: 'refusal.conflict'}})
-  t.is(await jobProgress(deps.db, 'nobody knows it'), null)
+  t.like(await loadJobProgress(deps.db, id), {state: 'failed', error: {key: 'refusal.conflict'}})
+  t.is(await loadJobProgress(deps.db, 'nobody knows it'), null)
 })

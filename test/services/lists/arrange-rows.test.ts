@@ -1,8 +1,8 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {hiddenValue, type ListColumn} from '#services/lists'
-import {countRows, readArrangedRows, sortRows} from '#services/lists/arrange-rows.ts'
-import {arrangementParameters, readArrangement} from '#services/lists/arrangement.ts'
+import {countRowsByGroup, readSortedFilteredRows, sortRows} from '#services/lists/arrange-rows.ts'
+import {parseListArrangement, toSortAndGroupParams} from '#services/lists/arrangement.ts'
 
 type Person = {id: number; unit: string | null; level: string; retiresOn: string | null; pay: number; isOpen: boolean}
 
@@ -56,7 +56,7 @@ test('texts sort in Thai order, numbers by size, and rows without a value come l
 
 test('grouping a list by a date column counts its rows per fiscal year', (t) => {
   const rows = ['2027-09-30', '2027-10-01', '2028-03-01'].map((day, id) => person(id, {retiresOn: day}))
-  const counts = countRows(rows, [retiresOn], []).groups.map(({key, count}) => `${key}: ${count}`)
+  const counts = countRowsByGroup(rows, [retiresOn], []).groups.map(({key, count}) => `${key}: ${count}`)
   t.deepEqual(counts, ['2570: 1', '2571: 2'])
 })
 
@@ -65,7 +65,7 @@ test('a value that the user may not see has no effect on a list’s sort order, 
     fc.property(people, fc.boolean(), (rows, isDescending) => {
       const changed = rows.map((row) => (row.isOpen ? row : {...row, pay: 1200 - row.pay}))
       t.deepEqual(idsOf(sortRows(changed, pay, isDescending)), idsOf(sortRows(rows, pay, isDescending)))
-      t.deepEqual(countRows(changed, [pay, unit], [pay]), countRows(rows, [pay, unit], [pay]))
+      t.deepEqual(countRowsByGroup(changed, [pay, unit], [pay]), countRowsByGroup(rows, [pay, unit], [pay]))
     }),
   )
 })
@@ -75,14 +75,17 @@ test('filtering a list by a group returns exactly the rows counted in that group
   await fc.assert(
     fc.asyncProperty(people, twoColumns, async (rows, [first = unit, second = level]) => {
       const reached: number[] = []
-      for (const group of countRows(rows, [first, second], []).groups)
+      for (const group of countRowsByGroup(rows, [first, second], []).groups)
         for (const {key, count} of group.groups) {
           const selections = [
             {column: first, key: group.key},
             {column: second, key},
           ]
-          const query = Object.fromEntries(arrangementParameters({sort: null, countBy: [], selections}))
-          const selected = await readArrangedRows({columns, readAll: () => rows}, readArrangement(query, columns))
+          const query = Object.fromEntries(toSortAndGroupParams({sort: null, countBy: [], selections}))
+          const selected = await readSortedFilteredRows(
+            {columns, readAll: () => rows},
+            parseListArrangement(query, columns),
+          )
           t.is(selected?.length, count)
           reached.push(...idsOf(selected ?? []))
         }
@@ -97,6 +100,6 @@ test('filtering a list by a group returns exactly the rows counted in that group
 
 test('sort, count and filter parameters are ignored for a column that is not offered to the reader', (t) => {
   const query = {sort: '-pay', countBy: 'pay', 'is.pay': '5'}
-  t.deepEqual(arrangementParameters(readArrangement(query, [unit])), [])
-  t.is(arrangementParameters(readArrangement(query, columns)).length, 3)
+  t.deepEqual(toSortAndGroupParams(parseListArrangement(query, [unit])), [])
+  t.is(toSortAndGroupParams(parseListArrangement(query, columns)).length, 3)
 })

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
@@ -9,7 +9,7 @@ const list = '/audit/findings'
 const titlesOf = ({items}: {items: {title: string}[]}) => items.map(({title}) => title)
 
 async function threeFindings(t: ExecutionContext) {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   for (const [title, severity, toReturn, dueOn] of [
     ['ค่าเช่า', 'สูง', '900', '31/3/2570'],
     ['เงินยืม', 'สูง', '40,000', '30/4/2570'],

@@ -5,7 +5,7 @@ import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {resolvedMeeting} from '../../support/committee/assignments.ts'
+import {setUpMeetingWithResolution} from '../../support/committee/assignments.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {person, signedInClient} from '../../support/people.ts'
@@ -61,7 +61,11 @@ test('sorted lists and counts include a secret order for the governor, but not f
 
 test('sorted lists and counts hide a secret item’s resolution and tasks from the member whom the item concerns', async (t) => {
   const title = 'ย้ายปิติไปต่างอำเภอ'
-  const {secretary, members, give} = await resolvedMeeting(t, {title, secrecy: 'secret', parties: 'นายปิติ ยินดี'})
+  const {secretary, members, give} = await setUpMeetingWithResolution(t, {
+    title,
+    secrecy: 'secret',
+    parties: 'นายปิติ ยินดี',
+  })
   await give()
   const concerned = members[3]!.client
   for (const path of ['/resolutions', '/resolutions/tasks']) {

@@ -15,14 +15,14 @@ import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
-import {advanceClockMinutes, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
+import {advanceClockMinutes, setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 const day = 24 * 60
 
 async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
   const deps = await testDeps(t)
-  const smtp = await withMail(t, deps, undefined, options)
+  const smtp = await startTestMailServer(t, deps, undefined, options)
   const {accountId, caller, cookie} = await person(deps)
   await setConfirmedEmail(deps, accountId, 'somchai@example.go.th')
   const about = {subject: 'Letter', id: newId()}

@@ -1,9 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {accountOfConfirmedAddress, type Mail, queueMail, sendDueMail} from '#services/mail'
+import {findAccountIdByEmail, type Mail, queueMail, sendDueMail} from '#services/mail'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {advanceClockMinutes, type ReceivedMail, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
+import {
+  advanceClockMinutes,
+  type ReceivedMail,
+  setConfirmedEmail,
+  startTestMailServer,
+} from '../../support/services/smtp.ts'
 
 async function office(t: ExecutionContext, demo = false) {
   const deps = await testDeps(t, {demo})
@@ -24,7 +29,7 @@ const confirm = (client: Client, mail?: ReceivedMail) =>
 test('a new email address takes effect once its owner confirms the link, and the old address is notified', async (t) => {
   const {deps, id, he, admin} = await office(t)
   t.notRegex((await he.get('/account')).text, /\/account\/mail/)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   await setConfirmedEmail(deps, id, 'old@example.go.th')
   t.is((await he.post('/account/mail', {email: ' สมชาย ใจดี <New@Example.go.th> '})).status, 303)
   const [link] = await smtp.deliver()
@@ -33,27 +38,27 @@ test('a new email address takes effect once its owner confirms the link, and the
   t.is((await he.get(`/account/mail/confirmation?token=${tokenOf(link)}`)).status, 200)
   t.is((await confirm(admin, link)).status, 409)
   t.is((await he.post('/account/mail/confirmation', {token: 'x'})).status, 409)
-  t.is(await accountOfConfirmedAddress(deps.db, 'new@example.go.th'), null)
+  t.is(await findAccountIdByEmail(deps.db, 'new@example.go.th'), null)
   t.is((await confirm(he, link)).status, 303)
-  t.is(await accountOfConfirmedAddress(deps.db, 'NEW@example.go.th'), id)
+  t.is(await findAccountIdByEmail(deps.db, 'NEW@example.go.th'), id)
   t.is((await confirm(he, link)).status, 409)
   const [told] = await smtp.deliver()
   t.is(told?.rcpt, 'old@example.go.th')
   t.regex(told?.text ?? '', /ถูกเปลี่ยนเป็น n…@example\.go\.th/)
   await he.post('/account/mail/removal')
   t.like(await smtp.deliver(), [{rcpt: 'new@example.go.th'}])
-  t.is(await accountOfConfirmedAddress(deps.db, 'new@example.go.th'), null)
+  t.is(await findAccountIdByEmail(deps.db, 'new@example.go.th'), null)
 })
 
 test('an email address shared by two accounts resolves to neither account', async (t) => {
   const {deps, id} = await office(t)
   for (const each of [id, (await person(deps)).accountId]) await setConfirmedEmail(deps, each, 'desk@example.go.th')
-  t.is(await accountOfConfirmedAddress(deps.db, 'desk@example.go.th'), null)
+  t.is(await findAccountIdByEmail(deps.db, 'desk@example.go.th'), null)
 })
 
 test('an invalid address gets a field error, only the latest confirmation link works and only for a day, and at most five links are sent a day', async (t) => {
   const {deps, he} = await office(t)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   for (const email of [
     '',
     'สมชาย@example.go.th',
@@ -81,7 +86,7 @@ test('an invalid address gets a field error, only the latest confirmation link w
 
 test('a user sees that their address was rejected, and receives the failed email after confirming another address', async (t) => {
   const {deps, id, he, queue} = await office(t)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   await setConfirmedEmail(deps, id, 'old@example.go.th')
   smtp.refuse.set('old@example.go.th', 550)
   await queue()
@@ -95,7 +100,7 @@ test('a user sees that their address was rejected, and receives the failed email
 
 test('the administrator sees who did not receive email and why, without the content, and can retry delivery', async (t) => {
   const {deps, id, he, admin, queue} = await office(t)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   await setConfirmedEmail(deps, id, 'somchai@example.go.th')
   smtp.refuse.set('somchai@example.go.th', 550).set('outsider@other.example', 550)
   const seen = async () => {
@@ -141,7 +146,7 @@ test('the administrator sees who did not receive email and why, without the cont
 
 test('a test email shows the administrator the delivery result', async (t) => {
   const {deps, admin} = await office(t)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   t.is((await admin.post('/health/mail/test', {email: 'x'})).status, 422)
   smtp.mode = 'down'
   await admin.post('/health/mail/test', {email: 'it@example.go.th'})

@@ -10,7 +10,7 @@ import {acquireMailLease} from '#services/mail/lease.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {advanceClockMinutes, smtpErrorResponse, withMail} from '../../support/services/smtp.ts'
+import {advanceClockMinutes, smtpErrorResponse, startTestMailServer} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 
@@ -18,7 +18,7 @@ async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
   const deps = await testDeps(t)
   const now = deps.clock.now()
   deps.clock.now = () => now
-  const smtp = await withMail(t, deps, undefined, options)
+  const smtp = await startTestMailServer(t, deps, undefined, options)
   const {caller} = await person(deps)
   const queue = (count = 1) =>
     transact(deps, caller, async (tx) => {

@@ -8,8 +8,8 @@ import {submitWithReason} from '../../support/retype.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {
   type ApprovalOffice,
-  approvalOffice,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
@@ -31,7 +31,7 @@ const order = ({id}: ApprovalOffice, whom: Staff, more: Record<string, string | 
 })
 
 test('a delegation order recorded by the front office has no effect until a second person confirms it', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const made = await front.client.post('/mandates', order(office, delegate))
@@ -52,7 +52,7 @@ test('a delegation order recorded by the front office has no effect until a seco
 })
 
 test('a delegation order that expired unconfirmed creates no confirmation task', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const asks = async () => JSON.stringify(await readApprovalPage(office.governor, '/')).includes('ยืนยันคำสั่งมอบอำนาจ')
@@ -63,7 +63,7 @@ test('a delegation order that expired unconfirmed creates no confirmation task',
 })
 
 test('a delegation recorded by the governor is in force at once if it delegates the governor’s own authority, and otherwise awaits confirmation', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const own = await office.governor.client.post('/mandates', order(office, delegate))
   t.is((await readApprovalPage(office.governor, own.location ?? '')).badge.label, 'มีผล')
@@ -73,7 +73,7 @@ test('a delegation recorded by the governor is in force at once if it delegates 
 })
 
 test('a delegate can be entered by name, and the form suggests only other office holders', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const clerk = await office.staff(null, 'นายมานะ ใจดี')
   const deputy = await office.staff('deputy-governor', 'นายปิติ ใจดี')
   const suggested = async (who: Staff): Promise<string[]> =>
@@ -95,7 +95,7 @@ test('a delegate can be entered by name, and the form suggests only other office
 })
 
 test('a delegate can neither record nor confirm their own delegation order', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const own = await front.client.post('/mandates', order(office, front))
@@ -112,7 +112,7 @@ test('a delegate can neither record nor confirm their own delegation order', asy
 })
 
 test('the Chief of the Provincial Office can confirm an order to act for the governor', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
@@ -122,7 +122,7 @@ test('the Chief of the Provincial Office can confirm an order to act for the gov
 })
 
 test('an ended delegation order grants no authority, and its page shows it as ended', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const path = `/mandates/${await office.mandate(delegate)}`
   await office.proposed()
@@ -137,7 +137,7 @@ test('an ended delegation order grants no authority, and its page shows it as en
 })
 
 test('a delegation order can cover several agencies, but only those under the delegating position', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {governor, id} = office
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const agencies = [id(treasury), id(agriculture)]
@@ -158,7 +158,7 @@ test('a delegation order can cover several agencies, but only those under the de
 })
 
 test('an invalid delegation order shows errors at its fields, and keeps the entered values and selections', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const wrong = order(office, delegate, {
     position: '',
@@ -180,7 +180,7 @@ test('an invalid delegation order shows errors at its fields, and keeps the ente
 })
 
 test('a delegation order’s scan is attached to it, and an order with an invalid file is not recorded', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const fields = order(office, delegate) as Record<string, string>
   const {client} = office.governor
@@ -193,7 +193,7 @@ test('a delegation order’s scan is attached to it, and an order with an invali
 })
 
 test('a delegation order is visible to the people it concerns and to the staff who record orders, and others get 404', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const path = `/mandates/${await office.mandate(delegate)}`
   for (const role of ['administrator', 'hr-head', 'unit-head', 'agency-hr-clerk', 'chief-auditor'] as const) {
@@ -212,7 +212,7 @@ test('a delegation order is visible to the people it concerns and to the staff w
 })
 
 test('submitting the same delegation form twice creates one order', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const {submission} = (await readApprovalPage(office.governor, '/mandates/new')).form
   const sent = order(office, delegate, {submission})
@@ -223,7 +223,7 @@ test('submitting the same delegation form twice creates one order', async (t) =>
 })
 
 test('a delegation order can be ended on a future or past date, and is listed for handover only while it is in force', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps, governor} = office
   const officialId = await insertTestOfficial(deps, office.home)
   const delegate = await office.staff(null, 'ปลัดจังหวัด', {officialId})
@@ -244,7 +244,7 @@ test('a delegation order can be ended on a future or past date, and is listed fo
 })
 
 test('ending a delegation order or a role before the date of a signature made under it requires confirmation', async (t) => {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps, governor} = office
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const admin = await office.staff('administrator', 'ผู้ดูแล')

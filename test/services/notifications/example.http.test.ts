@@ -6,7 +6,7 @@ import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
-import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
+import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 
 const translate = translator('th')
 
@@ -15,7 +15,7 @@ onceOf(test)(
   async (t) => {
     const deps = await seeded(t, exampleProvince)
     const nobody = await serve(t, deps)
-    const mails = await (await withNotices(t, deps, nobody.url)).morning(deps.clock.today())
+    const mails = await (await enableTestEmailNotifications(t, deps, nobody.url)).morning(deps.clock.today())
     const accounts = await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
     const surnames = (await deps.db.selectFrom('official').select(['firstName', 'surname']).execute()).map(
       ({firstName, surname}) => `${firstName} ${surname}`,

@@ -7,11 +7,11 @@ import {digestJob} from '#services/notifications/planning.ts'
 import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
 import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
-import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
+import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 import {advanceClockMinutes, type ReceivedMail} from '../../support/services/smtp.ts'
 import {taskSourceForAllUsers} from '../../support/tasks.ts'
 
@@ -44,7 +44,7 @@ async function desk(t: ExecutionContext) {
   })
   const me = await person(deps, {roles: ['auditor', 'hr-officer', 'front-office']})
   const bystander = await person(deps)
-  const notices = await withNotices(t, deps)
+  const notices = await enableTestEmailNotifications(t, deps)
   const client = (await serve(t, deps)).as(me.cookie)
   const change = (then = () => {}) =>
     transact(deps, me.caller, async ({record, flush}) => {
@@ -173,8 +173,8 @@ test('notification preferences are saved, invalid values get field errors, and a
 })
 
 test('only the audited agency is notified of a document request, with its due date and link', async (t) => {
-  const {deps, auditor, contact, stranger, address: path} = await auditedAgency(t)
-  const {soon} = await withNotices(t, deps)
+  const {deps, auditor, contact, stranger, address: path} = await setUpAuditedAgency(t)
+  const {soon} = await enableTestEmailNotifications(t, deps)
   await postAccepted(t, auditor, `${path}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   const mails = await soon()
   const [{href}] = (await readPageJson(contact, '/audits')).requests
@@ -187,7 +187,7 @@ test('only the audited agency is notified of a document request, with its due da
 
 test('members are notified of a meeting when its notice is sent, and again when it is postponed', async (t) => {
   const {deps, secretary, committeeId, members} = await committeeWithMembers(t, {members: 3})
-  const {soon} = await withNotices(t, deps)
+  const {soon} = await enableTestEmailNotifications(t, deps)
   const told = async () => {
     const mails = await soon()
     return members.flatMap((member) => to(mails, member).map(({subject}) => subject?.slice(-12)))
@@ -218,7 +218,7 @@ test('members are notified of a meeting when its notice is sent, and again when 
 test('a disciplinary case’s officer is notified without any details, and the accused and the administrator are not notified', async (t) => {
   const {deps, docket, officer, accused, colleague} = await docketOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
-  const {soon, morning} = await withNotices(t, deps)
+  const {soon, morning} = await enableTestEmailNotifications(t, deps)
   await morning('2027-01-15')
   const shown = () => deps.db.selectFrom('mail').select('id').where('secret', '=', 0).execute()
   const before = await shown()

@@ -9,13 +9,13 @@ import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
+import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 
 test('the administrator does not see failed emails about a disciplinary case that is sent for signature and then to the committee', async (t) => {
   const {deps, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const docket = await reported()
-  const {smtp, soon, morning} = await withNotices(t, deps)
+  const {smtp, soon, morning} = await enableTestEmailNotifications(t, deps)
   await morning('2027-01-15')
   for (const {id} of await deps.db.selectFrom('account').select('id').execute())
     smtp.refuse.set(testEmailAddress(id), 550)
@@ -55,7 +55,7 @@ for (const [kind, shown] of [
   test(`the administrator sees ${shown} failed invitation emails for a committee of type ${kind}`, async (t) => {
     const {deps, secretary, meeting, members} = await meetingCalledForToday(t, {kind, there: 0, members: 3, items: []})
     const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
-    const {smtp, morning} = await withNotices(t, deps)
+    const {smtp, morning} = await enableTestEmailNotifications(t, deps)
     smtp.refuse.set(testEmailAddress(members[0]?.accountId ?? ''), 550).set('outside@example.go.th', 550)
     const form = `/dispatch/Meeting/${meeting.split('/').at(-1)}/invitation`
     t.is((await secretary.post(form, {addresses: 'outside@example.go.th'})).status, 303)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {receiptHash} from '#services/portal'
+import {hashReceiptCode} from '#services/portal'
 import {changeSetting} from '#services/settings'
 import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
@@ -45,7 +45,7 @@ once('a receipt code is recognised when it is typed with the Thai keyboard layou
   for (const [code, typed] of Object.entries(typings)) {
     await deps.db
       .updateTable('petitioner')
-      .set({receiptHash: receiptHash(deps.keys, code)})
+      .set({receiptHash: hashReceiptCode(deps.keys, code)})
       .execute()
     for (const each of typed) t.like(await follow(each), {reference}, each)
   }

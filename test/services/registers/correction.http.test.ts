@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 
 async function withEntry(t: ExecutionContext) {
-  const {deps, as, addUnits} = await newOffice(t)
+  const {deps, as, addUnits} = await setUpEmptyInstallation(t)
   const {id} = (await addUnits()).named('จังหวัดยโสธร')
   const hr = await as('hr-head', id)
   await hr.post('/registers', {})

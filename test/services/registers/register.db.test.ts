@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {Refusal} from '#lib'
-import {issueRegisterNumber, type RegisterNumberRequest, recordOutsideNumber} from '#services/registers'
+import {issueRegisterNumber, type RegisterNumberRequest, recordExternalDocumentNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -86,7 +86,7 @@ test('a document number from an outside authority is stored as written, and cann
   const holder = {subject: null, subjectId: null, label: 'ย้ายข้าราชการ', on: '2027-01-04'}
   const keep = (more: object = {}) =>
     transact(deps, hr.caller, async (tx) => {
-      await recordOutsideNumber(tx, deps, {...from, ...more}, holder)
+      await recordExternalDocumentNumber(tx, deps, {...from, ...more}, holder)
       tx.record({type: 'test.paper.kept', subject: 'Unit', subjectId: provinceId})
     })
   await keep()

@@ -6,8 +6,15 @@ import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {calculateLeavesRoot, leafText} from '#services/seals/leaves.ts'
-import {noPreviousSealHash, parseSealReference, sealHash, sealLine, sealText, signSeal} from '#services/seals/seal.ts'
+import {calculateLeavesRoot, serialiseMerkleLeaf} from '#services/seals/leaves.ts'
+import {
+  formatShortTrailSeal,
+  noPreviousSealHash,
+  parseSealReference,
+  sealHash,
+  serialiseTrailSeal,
+  signSeal,
+} from '#services/seals/seal.ts'
 import {cleanLines, thaiDigits} from '#thai'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
@@ -46,7 +53,9 @@ once(
   (t) => {
     const property = fc.property(
       fc.integer({min: 1, max: 99_999}).map(sealNumber),
-      fc.constantFrom<typeof sealText>(sealText, sealLine, (seal) => sealLine(seal).toUpperCase()),
+      fc.constantFrom<typeof serialiseTrailSeal>(serialiseTrailSeal, formatShortTrailSeal, (seal) =>
+        formatShortTrailSeal(seal).toUpperCase(),
+      ),
       fc.subarray(changes),
       fc.constantFrom(...encodings),
       fc.option(fc.nat(400), {freq: 2}),
@@ -63,8 +72,8 @@ once(
   },
 )
 
-const seal = sealText(sealNumber(1))
-const trail = [...leaves.map(leafText), seal].join('\n')
+const seal = serialiseTrailSeal(sealNumber(1))
+const trail = [...leaves.map(serialiseMerkleLeaf), seal].join('\n')
 
 function outsider(t: ExecutionContext, ...contents: (string | Buffer)[]): string {
   const folder = tempFolder(t)
@@ -79,7 +88,7 @@ once('the standalone verifier accepts exports and quoted seals that Windows save
 })
 
 once('the standalone verifier does not report success if any supplied seal or file is unreadable or unmatched', (t) => {
-  const other = sealText(sealNumber(2))
+  const other = serialiseTrailSeal(sealNumber(2))
   t.regex(outsider(t, trail, other + seal), /^1 .*seal 2: the one you hold/s)
   t.regex(outsider(t, trail, seal + other.slice(0, -9)), /^2 .*1\.txt: a seal in it is not whole/)
   t.regex(outsider(t, trail, seal, ''), /^2 .*2\.txt: it holds no seal/)

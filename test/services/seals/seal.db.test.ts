@@ -10,18 +10,18 @@ import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {wipeEventPayloads} from '#services/disposal'
 import {
-  getCoveringSealLine,
+  getPrintableTrailSeal,
   parseSealReference,
   retireSigningKeys,
-  sealText,
   sealTrail,
+  serialiseTrailSeal,
   verifyTrail,
 } from '#services/seals'
 import {buildSealLeaf, calculateLeavesRoot} from '#services/seals/leaves.ts'
 import {merkleRoot} from '#services/seals/merkle.ts'
-import {sealEventsUntil, sealLateEvents, startPeriodicSealing} from '#services/seals/seal.actions.ts'
-import {newestSeal} from '#services/seals/seal.store.ts'
-import {noPreviousSealHash, sealHash, sealLine, signSeal} from '#services/seals/seal.ts'
+import {sealEventsUntil, sealLateCommittedEvents, startPeriodicSealing} from '#services/seals/seal.actions.ts'
+import {findNewestTrailSeal} from '#services/seals/seal.store.ts'
+import {formatShortTrailSeal, noPreviousSealHash, sealHash, signSeal} from '#services/seals/seal.ts'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
@@ -34,15 +34,18 @@ const keysOf = (bytes: Buffer) => ({field: bytes, index: bytes, file: bytes})
 const earlyId = '01AAAAAAAAAAAAAAAAAAAAAAAA'
 const early = {id: earlyId, at: '2016-01-01T00:00:00.000Z', payloadHash: null}
 
-onBoth(test)('sealing the audit trail concurrently produces one valid chain of signed checkpoints, which the database refuses to delete', async (t) => {
-  const deps = await testDeps(t, {modules: []})
-  t.like(await sealTrail(deps), {number: 1, events: 0})
-  await recordTestEvents(deps, 2100)
-  t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 0})
-  await Promise.all([sealTrail(deps), sealTrail(deps), sealTrail(deps)])
-  t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 2100, seals: 4})
-  await t.throwsAsync(deps.db.deleteFrom('trailSeal').execute(), {message: /append-only/})
-})
+onBoth(test)(
+  'sealing the audit trail concurrently produces one valid chain of signed checkpoints, which the database refuses to delete',
+  async (t) => {
+    const deps = await testDeps(t, {modules: []})
+    t.like(await sealTrail(deps), {number: 1, events: 0})
+    await recordTestEvents(deps, 2100)
+    t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 0})
+    await Promise.all([sealTrail(deps), sealTrail(deps), sealTrail(deps)])
+    t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 2100, seals: 4})
+    await t.throwsAsync(deps.db.deleteFrom('trailSeal').execute(), {message: /append-only/})
+  },
+)
 
 once('verification reports a change to any column of any sealed event', async (t) => {
   const {deps, events, alter, problems} = await createSealedTrail(t)
@@ -147,7 +150,7 @@ onBoth(test)(
       .values({...event, mac: eventMac(deps.keys, earlyId, serialiseEvent(event))})
       .execute()
     t.like(await verifyTrail(deps, {against}), {ok: true, late: [earlyId]})
-    await Promise.all([sealLateEvents(deps, [earlyId]), sealLateEvents(deps, [earlyId])])
+    await Promise.all([sealLateCommittedEvents(deps, [earlyId]), sealLateCommittedEvents(deps, [earlyId])])
     await recordTestEvents(deps, 1)
     await sealTrail(deps)
     const found = await verifyTrail(deps, {against})
@@ -163,7 +166,7 @@ once('tampering with a seal’s unsigned columns neither hides a forgery nor abo
     .insertInto('event')
     .values({...events[0]!, ...early, mac: null})
     .execute()
-  await sealLateEvents(deps, [earlyId])
+  await sealLateCommittedEvents(deps, [earlyId])
   t.deepEqual(await problems(), [`forged ${earlyId}`])
   const lateIds = JSON.stringify(Array.from({length: 40_000}, newId))
   await deps.db.updateTable('trailSeal').set({lateIds}).where('number', '=', 1).execute()
@@ -223,25 +226,25 @@ test('no seal is created while a restore is in progress', async (t) => {
   await markRestoring(deps.db)
   await sealEventsUntil(deps, Date.now())
   await unmarkRestoring(deps.db)
-  t.is(await newestSeal(deps.db), undefined)
+  t.is(await findNewestTrailSeal(deps.db), undefined)
 })
 
 test('a document always cites the first audit trail seal that covers it, even after newer seals are created', async (t) => {
   const {deps} = await createSealedTrail(t)
   const paperId = newId()
   await recordTestEvents(deps, 1)
-  const line = String(await getCoveringSealLine(deps, paperId))
+  const line = String(await getPrintableTrailSeal(deps, paperId))
   await recordTestEvents(deps, 1)
   await sealTrail(deps)
   t.regex(line, /^mukda-seal 4( [\da-f]{8}){8}$/)
-  t.is(await getCoveringSealLine(deps, paperId), line)
+  t.is(await getPrintableTrailSeal(deps, paperId), line)
   const last = await deps.db
     .selectFrom('event')
     .select('id')
     .where('id', '>', paperId)
     .orderBy('id')
     .executeTakeFirstOrThrow()
-  t.is(await getCoveringSealLine(deps, last.id), line, 'so does the last event of that seal')
+  t.is(await getPrintableTrailSeal(deps, last.id), line, 'so does the last event of that seal')
 })
 
 once('a running server seals the trail periodically', async (t) => {
@@ -255,8 +258,8 @@ once('a running server seals the trail periodically', async (t) => {
   t.teardown(startPeriodicSealing(deps))
   mock.timers.tick(30_000)
   mock.timers.reset()
-  while (!(await newestSeal(deps.db))) await new Promise(setImmediate)
-  t.like(await newestSeal(deps.db), {events: 1}, 'the newest event waits for the next time')
+  while (!(await findNewestTrailSeal(deps.db))) await new Promise(setImmediate)
+  t.like(await findNewestTrailSeal(deps.db), {events: 1}, 'the newest event waits for the next time')
 })
 
 quick(once)(
@@ -305,13 +308,17 @@ quick(once)(
   'a seal is parsed however an email client wraps or quotes it, but does not match if a character differs',
   (t) => {
     const reference = {number: 12, hash: sealHash(fixed)}
-    const text = sealText(fixed)
-    for (const form of [sealLine(fixed).toUpperCase(), `\uFEFF${text}`, Buffer.from(text, 'utf16le').toString()])
+    const text = serialiseTrailSeal(fixed)
+    for (const form of [
+      formatShortTrailSeal(fixed).toUpperCase(),
+      `\uFEFF${text}`,
+      Buffer.from(text, 'utf16le').toString(),
+    ])
       t.deepEqual(parseSealReference(form), reference)
     for (const form of [
       '',
-      sealLine(fixed).slice(0, -1),
-      `${sealLine(fixed)}0`,
+      formatShortTrailSeal(fixed).slice(0, -1),
+      `${formatShortTrailSeal(fixed)}0`,
       text.slice(0, -2),
       text + ' '.repeat(20_000),
     ])

@@ -5,7 +5,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {withMail} from '../../support/services/smtp.ts'
+import {startTestMailServer} from '../../support/services/smtp.ts'
 import {dropTrailTriggers} from './support.ts'
 
 const add = '/seals/recipients/new'
@@ -13,7 +13,7 @@ const named = {name: 'กลุ่มตรวจสอบภายในระ�
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const smtp = await withMail(t, deps)
+  const smtp = await startTestMailServer(t, deps)
   const nobody = await serve(t, deps)
   const as = async (who: Parameters<typeof person>[1]) => nobody.as((await person(deps, who)).cookie)
   async function night() {

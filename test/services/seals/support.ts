@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, transact} from '#core'
-import {parseSealReference, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {parseSealReference, sealTrail, serialiseTrailSeal, verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 
@@ -31,7 +31,7 @@ export async function createSealedTrail(t: ExecutionContext) {
     await recordTestEvents(deps, 5)
     await sealTrail(deps)
   }
-  const against = parseSealReference(sealText(await sealTrail(deps)))!
+  const against = parseSealReference(serialiseTrailSeal(await sealTrail(deps)))!
   const events = await deps.db.selectFrom('event').selectAll().orderBy('id').execute()
   const ids = events.map(({id}) => id)
   return {

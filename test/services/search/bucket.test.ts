@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {packBuckets, sortUniqueBuckets} from '#core/db/buckets.ts'
-import {calculateSearchBucket, candidateBucketBatches} from '#services/search/bucket.ts'
+import {calculateSearchBucket, findCandidateSearchBuckets} from '#services/search/bucket.ts'
 import {addDays} from '#thai'
 
 const day = fc
@@ -21,7 +21,7 @@ test('the search index returns exactly the record groups in the date range that 
         sortUniqueBuckets(Uint32Array.from(some, (it) => calculateSearchBucket(it.day, it.id)))
       const rowsOf = (trigram: number) =>
         [0, 1, 2].map((row) => packBuckets(bucketsOf(entries.filter(({lists}) => lists[trigram] === row))))
-      const lots = [...candidateBucketBatches([[rowsOf(0), rowsOf(1)], [rowsOf(2)]], from, to)].map((lot) => [
+      const lots = [...findCandidateSearchBuckets([[rowsOf(0), rowsOf(1)], [rowsOf(2)]], from, to)].map((lot) => [
         ...new Set(lot),
       ])
       const named = [0, 1, 2].map((trigram) => new Set(bucketsOf(entries.filter(({lists}) => lists[trigram] !== 3))))

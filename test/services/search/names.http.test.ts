@@ -4,7 +4,7 @@ import {setUpFindingResponses} from '../../support/answers.ts'
 import type {Client} from '../../support/app.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {postAccepted} from '../../support/audit/audit-plans.ts'
-import {newOffice} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {buildSearchUrl, runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
 
@@ -52,7 +52,7 @@ test('a working paper is found by its title, by the auditors and not by the audi
 })
 
 test('the pages of a module that is switched off are not offered', async (t) => {
-  const {as, start, addUnits} = await newOffice(t)
+  const {as, start, addUnits} = await setUpEmptyInstallation(t)
   const officer = await as('privacy-officer', (await addUnits()).named('จังหวัดยโสธร').id)
   const count = async () => (await officer.getJson(buildSearchUrl('ROPA'))).json().pages.length
   t.is(await count(), 1)

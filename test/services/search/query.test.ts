@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {parseSearchQuery} from '#services/search/query.ts'
-import {searchText, thaiDigits} from '#thai'
+import {buildNormalisedSearchText, thaiDigits} from '#thai'
 
 const readingsOf = (query: string) => parseSearchQuery(query).readings.map(({words}) => words.join(' '))
 
@@ -59,11 +59,11 @@ test('any query yields at most eight normalised interpretations, and the first c
     for (const {words, spaced} of readings) {
       t.deepEqual(
         words,
-        spaced.map((each) => searchText(each)),
+        spaced.map((each) => buildNormalisedSearchText(each)),
       )
       t.true(words.every((word, at) => word !== '' && word.length <= (words[at - 1] ?? word).length))
     }
-    const typed = searchText(query.replace(/\p{Cc}/gu, ' '))
+    const typed = buildNormalisedSearchText(query.replace(/\p{Cc}/gu, ' '))
     for (const word of readings[0].words) t.true([...word].every((letter) => typed.includes(letter)))
   })
   fc.assert(property, {numRuns: 300})

@@ -2,10 +2,10 @@
 
 import test from 'ava'
 import type {Reader} from '#core'
-import {linkPath} from '#modules/damrongtham/link/index.ts'
+import {referralPath} from '#modules/damrongtham/link/index.ts'
 import {certificatePrintPath} from '#modules/personnel/certificate/certificate.ts'
 import {commissionLetterPath} from '#modules/personnel/liaison/liaison.ts'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
@@ -32,7 +32,7 @@ async function recordsIn(db: Reader): Promise<Known[]> {
       kind,
       sort: `${kind} ${pages[0]?.replace(/\w{26}|[?#].*/g, '')}`,
       pages,
-      keys: texts.map((text) => searchText(String(text ?? ''))),
+      keys: texts.map((text) => buildNormalisedSearchText(String(text ?? ''))),
     })
   for (const it of await all('official')) add('people', [`/personnel/officials/${it.id}`], it.searchText?.split(' ')[0])
   for (const it of await all('position'))
@@ -75,7 +75,7 @@ async function recordsIn(db: Reader): Promise<Known[]> {
     add('letters', [commissionLetterPath(it.id ?? '')], it.number, it.title)
   for (const it of await all('resolutionLetter'))
     if (it.letter) add('letters', [`/resolutions/${it.resolutionId}/letters/${it.id}/print`], it.letter)
-  for (const it of await all('link')) if (it.letter) add('letters', [linkPath(it.id ?? '')], it.letter)
+  for (const it of await all('link')) if (it.letter) add('letters', [referralPath(it.id ?? '')], it.letter)
   for (const it of await all('oversightLetter'))
     add('letters', [`/oversight/${it.projectId}#letter-${it.id}`], it.letter, it.answerLetter)
   const torts = await byId('tortCase')

@@ -5,7 +5,7 @@ import {letterPrefix, readSetting} from '#services/settings'
 import {knownSettings} from '#services/settings/setting.ts'
 import {up} from '../../../migrations/0111-former-defaults.ts'
 import {testDay, testDeps} from '../../support/app.ts'
-import {earlyFormats, releasedDatabase} from '../../support/released.ts'
+import {earlyFormats, openReleasedDatabase} from '../../support/released.ts'
 
 test('a new installation has no Mukdahan-specific defaults, and cannot number a letter until its prefix is set', async (t) => {
   const {db} = await testDeps(t)
@@ -18,7 +18,7 @@ for (const format of earlyFormats)
   test.serial(
     `an installation upgraded from format ${format} keeps the former defaults, except where it set its own values`,
     async (t) => {
-      const db = await releasedDatabase(t, format)
+      const db = await openReleasedDatabase(t, format)
       const own = {settingKey: 'centre.letterPrefix', value: '"ยส 0017.1"', fromDay: '2027-02-01', toDay: null}
       const by = {setBy: null, setByName: 'ผู้ดูแลระบบ', setAt: '2027-01-15T03:00:00.000Z', reason: null}
       await db

@@ -4,7 +4,7 @@ import {openDatabase, transact} from '#core'
 import type {Refusal} from '#lib'
 import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
-import {holidayEntries, parseHolidayYear} from '#services/settings/holiday.ts'
+import {mergeHolidayChanges, parseHolidayYear} from '#services/settings/holiday.ts'
 import {isWorkingDay, shippedCalendar, shippedHolidays} from '#thai'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
@@ -116,7 +116,7 @@ test('a day that is a holiday already is not added again', async (t) => {
 
 quick(test)('a year’s unconfirmed built-in holidays are marked as doubtful until the office enters that year', (t) => {
   const doubtful = (years: number[]) =>
-    holidayEntries(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
+    mergeHolidayChanges(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
       (line) => line.certainty === 'doubtful',
     )
   t.true(doubtful([]).length > 0)

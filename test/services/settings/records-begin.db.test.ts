@@ -5,9 +5,9 @@ import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person, signedInClient} from '../../support/people.ts'
-import {seededUnits} from '../../support/personnel/units.ts'
-import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
-import {readLivePageLines, setRecordsBeginDate} from '../../support/services/live.ts'
+import {seedTestUnits} from '../../support/personnel/units.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {readGeneratedReportLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 quick(test)(
   'the inferred start of record-keeping is the month of the oldest record, ignoring an outlier more than a year older than the next record',
@@ -24,11 +24,11 @@ test.serial(
   'a report for a year before record-keeping began says “unknown”, and says “none” once the start date is moved back',
   async (t) => {
     const deps = await testDeps(t)
-    const province = (await seededUnits(deps)).units.find(({kind}) => kind === 'province')?.id ?? ''
+    const province = (await seedTestUnits(deps)).units.find(({kind}) => kind === 'province')?.id ?? ''
     const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
     const pages = {complaints: 'complaint-statistics', gifts: 'gift-report', privacy: 'privacy-report'}
     for (const [records, page] of Object.entries(pages)) {
-      const lines = async (year: number) => (await readLivePageLines({deps, province}, page, year)) ?? []
+      const lines = async (year: number) => (await readGeneratedReportLines({deps, province}, page, year)) ?? []
       t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'])
       const setting = `/settings/records.${records}`
       t.is((await admin.post(setting, {value: 'ปีก่อน', reason: 'เริ่มใช้'})).status, 422)
@@ -44,7 +44,7 @@ test.serial(
 test.serial(
   'after an upgrade, published figures for a period before record-keeping began show as unknown instead of zero',
   async (t) => {
-    const deps = await upgradeTestDatabase(await releasedDatabase(t, 2))
+    const deps = await upgradeTestDatabase(await openReleasedDatabase(t, 2))
     const nobody = await serve(t, deps)
     const published: Record<string, string> = {}
     const hrefs: string[] = (await nobody.getJson('/open/2569')).json().items.map(({href}: {href: string}) => href)

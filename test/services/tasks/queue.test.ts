@@ -1,13 +1,13 @@
 import test from 'ava'
-import {buildTaskQueue, countTask} from '#services/tasks'
+import {buildSummaryTask, buildTaskQueue} from '#services/tasks'
 
 const item = (id: number) => ({about: {key: 'about', values: {id}}, form: `/links/${id}`})
 
 test('a record that belongs to two task groups, such as reminded and overdue, appears once in the work queue under the more urgent group', (t) => {
   const queue = buildTaskQueue(
     [
-      ...countTask('reminded', 2, '/links', {items: [item(1), item(2)]}),
-      ...countTask('overdue', 1, '/links', {items: [item(1)], dueOn: '2027-01-10'}),
+      ...buildSummaryTask('reminded', 2, '/links', {items: [item(1), item(2)]}),
+      ...buildSummaryTask('overdue', 1, '/links', {items: [item(1)], dueOn: '2027-01-10'}),
     ],
     '2027-01-15',
   )

@@ -1,9 +1,9 @@
 // Checks that salaries, leave, money owed and deadlines in Mukda equal those of the simulation's model.
 import {pageText} from '../../support/audit/audit-figures.ts'
 import {addDays, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
-import {leaveInYear, salaryOn, vacationCarried, vacationLeft} from '../model/law.ts'
+import {calculateCarriedVacationDays, countLeaveDaysInYear, salaryOn, vacationLeft} from '../model/law.ts'
 import {firstYear, type Office} from '../office.ts'
-import {type CompareValues, defineCheck, findDutyReader, type RuleResultItem} from './check.ts'
+import {type CompareValues, defineSimulationCheck, findPostThatSeesDutyResults, type RuleResultItem} from './check.ts'
 
 const amountOf = (text: unknown) => Number(/\d[\d,.]*/.exec(String(text))?.[0].replaceAll(',', '') ?? 0)
 
@@ -25,10 +25,10 @@ async function leave(office: Office, compare: CompareValues<'leave figures'>) {
     const figures = rows.find(({id}) => id === person.officialId)?.figures ?? {}
     // The current year shows 'not recorded' for a leave type without any leave form, which is compared as zero.
     for (const kind of ['vacation', 'sick', 'personal'] as const)
-      compare('leave figures', `${kind} of the ${post}`, figures[kind] ?? 0, leaveInYear(person, kind, year))
-    compare('leave figures', `days carried by the ${post}`, figures.carried, vacationCarried(person, year))
+      compare('leave figures', `${kind} of the ${post}`, figures[kind] ?? 0, countLeaveDaysInYear(person, kind, year))
+    compare('leave figures', `days carried by the ${post}`, figures.carried, calculateCarriedVacationDays(person, year))
     const booked = {...person, leaves: person.leaves.concat(person.leaveAsked ?? [])}
-    if (leaveInYear(booked, 'vacation', year) > 0)
+    if (countLeaveDaysInYear(booked, 'vacation', year) > 0)
       compare('leave figures', `days left to the ${post}`, figures.left, vacationLeft(booked, year))
   }
 }
@@ -45,7 +45,7 @@ async function deadlines(office: Office, compare: CompareValues<'deadlines'>) {
     ({doneOn, dueOn, startsOn = office.today}) =>
       !doneOn && startsOn <= office.today && dueOn <= addDays(office.today, 60),
   )
-  for (const [reader, ofReader] of Map.groupBy(near, findDutyReader))
+  for (const [reader, ofReader] of Map.groupBy(near, findPostThatSeesDutyResults))
     for (const [rule, duties] of Map.groupBy(ofReader, ({rule}) => rule)) {
       const results = await office.items<RuleResultItem>(reader, `/compliance/results?rule=${rule}`)
       const days = results.map(({dueOn, nextOn}) => dueOn ?? nextOn)
@@ -53,7 +53,7 @@ async function deadlines(office: Office, compare: CompareValues<'deadlines'>) {
     }
 }
 
-export const amountsCheck = defineCheck({
+export const amountsCheck = defineSimulationCheck({
   name: '4 amounts',
   compares: ['salaries', 'leave figures', 'sums owed', 'deadlines'],
   begin: (office, compare) => async () => {

@@ -1,7 +1,7 @@
-import {defineCheck} from './check.ts'
+import {defineSimulationCheck} from './check.ts'
 
 /** Checks that cached query results still match the database after the day's changes. */
-export const queryCacheCheck = defineCheck({
+export const queryCacheCheck = defineSimulationCheck({
   name: 'cache',
   compares: ['kept answers'],
   begin: (office, compare) => async () => {

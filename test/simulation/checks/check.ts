@@ -20,7 +20,7 @@ export type SimulationCheck<What extends string = string> = {
   begin(office: Office, compare: CompareValues<NoInfer<What>>): () => Promise<void>
 }
 
-export const defineCheck = <What extends string>(check: SimulationCheck<What>): SimulationCheck => check
+export const defineSimulationCheck = <What extends string>(check: SimulationCheck<What>): SimulationCheck => check
 
 export type RuleResultItem = {
   id: string
@@ -37,7 +37,7 @@ export type RuleResultItem = {
  * all rules. The position is the duty's `reader` if set, and otherwise the chief auditor for audit rules and HR for all
  * other rules.
  */
-export const findDutyReader = ({rule, reader}: Duty): Post =>
+export const findPostThatSeesDutyResults = ({rule, reader}: Duty): Post =>
   reader ?? (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')
 
 /**

@@ -1,13 +1,13 @@
 // Checks that Mukda reports a rule breach for exactly those deadlines that the simulated office missed, and that it
 // warned of them in advance. Also checks that the audit trail passes verification and that no request or job failed.
-import {parseSealReference, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {parseSealReference, sealTrail, serialiseTrailSeal, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
 import {expandFollowUpRounds, isDutyBreached} from '../model/law.ts'
 import type {Post} from '../model/records.ts'
 import type {Office} from '../office.ts'
-import {type CompareValues, defineCheck, findDutyReader, type RuleResultItem} from './check.ts'
+import {type CompareValues, defineSimulationCheck, findPostThatSeesDutyResults, type RuleResultItem} from './check.ts'
 
-const readersOfDuties = ({model}: Office) => new Set(model.duties.map(findDutyReader))
+const readersOfDuties = ({model}: Office) => new Set(model.duties.map(findPostThatSeesDutyResults))
 
 /**
  * Groups the simulation's expected duties by compliance rule, optionally keeping only those that one staff position can
@@ -17,7 +17,7 @@ const readersOfDuties = ({model}: Office) => new Set(model.duties.map(findDutyRe
 const dutiesByRule = ({model, today}: Office, reader?: Post) =>
   Map.groupBy(
     model.duties
-      .filter((duty) => !reader || findDutyReader(duty) === reader)
+      .filter((duty) => !reader || findPostThatSeesDutyResults(duty) === reader)
       .flatMap((duty) => expandFollowUpRounds(duty, today)),
     ({rule}) => rule,
   )
@@ -70,7 +70,7 @@ async function otherBreaches(office: Office, compare: CompareValues<'other breac
   for (const {ruleId, label} of unexpected) compare('other breaches', `${ruleId}: ${label}`, 'a breach', 'none')
 }
 
-export const dutiesCheck = defineCheck({
+export const deadlineComplianceCheck = defineSimulationCheck({
   name: '6 duties',
   compares: ['forecasts', 'rules', 'other breaches', 'trails', 'logs'],
   begin(office, compare) {
@@ -84,7 +84,7 @@ export const dutiesCheck = defineCheck({
       if (office.today.endsWith('12-01')) {
         const {ok, problems} = await verifyTrail(deps, {modules: deps.modules, ...(lastSeal && {against: lastSeal})})
         compare('trails', 'against last year’s seal', {ok, problems}, {ok: true, problems: []})
-        lastSeal = parseSealReference(sealText(await sealTrail(deps)))
+        lastSeal = parseSealReference(serialiseTrailSeal(await sealTrail(deps)))
       }
       const failedJobs = await deps.db
         .selectFrom('job')

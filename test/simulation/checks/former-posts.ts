@@ -1,11 +1,11 @@
 // Checks that a person who has left a post can no longer read its pages or sign for it, and is not named in new
 // documents.
-import {plainText} from '../office.ts'
-import {createRecheckSchedule, defineCheck} from './check.ts'
+import {extractComparableText} from '../office.ts'
+import {createRecheckSchedule, defineSimulationCheck} from './check.ts'
 
 const isRefusal = (status: number) => [401, 403, 404].includes(status)
 
-export const formerPostsCheck = defineCheck({
+export const formerPostHolderAccessCheck = defineSimulationCheck({
   name: '3 former posts',
   compares: ['pages refused', 'pages of successors', 'signatures refused', 'names in papers'],
   begin(office, compare) {
@@ -61,7 +61,7 @@ export const formerPostsCheck = defineCheck({
       }
       for (const {href, text, mustNotName} of model.papers.slice(checked))
         for (const {name, post} of mustNotName) {
-          const passage = new RegExp(`.{0,60}${plainText(name)}.{0,40}`).exec(text)?.[0]
+          const passage = new RegExp(`.{0,60}${extractComparableText(name)}.{0,40}`).exec(text)?.[0]
           compare('names in papers', `${href} names the former ${post}`, passage, undefined)
         }
       checked = model.papers.length

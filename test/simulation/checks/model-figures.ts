@@ -1,8 +1,8 @@
 // Each simulation scenario can register figures, such as report totals. Checks that Mukda shows the value that the
 // simulation calculated independently for each figure.
-import {createRecheckSchedule, defineCheck} from './check.ts'
+import {createRecheckSchedule, defineSimulationCheck} from './check.ts'
 
-export const modelFiguresCheck = defineCheck({
+export const modelFiguresCheck = defineSimulationCheck({
   name: '7 model figures',
   compares: ['figures'],
   begin(office, compare) {

@@ -1,8 +1,8 @@
 // Checks that all unfinished work appears on the Today page or a list of a current post holder, with a working link.
 import {unescapeTemplateHtml} from '../../support/html.ts'
 import type {Post} from '../model/records.ts'
-import {type Office, plainText} from '../office.ts'
-import {defineCheck} from './check.ts'
+import {extractComparableText, type Office} from '../office.ts'
+import {defineSimulationCheck} from './check.ts'
 
 /** Returns the links in a page's HTML. The JSON is not used, because it may contain data that no template shows. */
 async function linksOn(office: Office, post: Post, path: string): Promise<string[]> {
@@ -11,7 +11,7 @@ async function linksOn(office: Office, post: Post, path: string): Promise<string
   return [...main.matchAll(/<a [^>]*href="(\/[^"]*)"/g)].map(([, href = '']) => unescapeTemplateHtml(href))
 }
 
-export const openMattersCheck = defineCheck({
+export const unfinishedWorkVisibilityCheck = defineSimulationCheck({
   name: '2 open matters',
   compares: ['matters in sight', 'matters opened', 'links of Today'],
   begin(office, compare) {
@@ -38,7 +38,7 @@ export const openMattersCheck = defineCheck({
             compare(
               'matters opened',
               `${link} shows ${title}`,
-              (await office.text(post, link)).includes(plainText(title)),
+              (await office.text(post, link)).includes(extractComparableText(title)),
               true,
             )
         }

@@ -1,7 +1,7 @@
 // Checks that issued documents contain the recorded values and never change.
 import {hash} from 'node:crypto'
-import {plainText} from '../office.ts'
-import {createRecheckSchedule, defineCheck} from './check.ts'
+import {extractComparableText} from '../office.ts'
+import {createRecheckSchedule, defineSimulationCheck} from './check.ts'
 
 /** Returns an excerpt of each text, starting shortly before their first difference. */
 function difference(one: string, other: string): [string, string] {
@@ -11,7 +11,7 @@ function difference(one: string, other: string): [string, string] {
   return [one.slice(from, at + 80), other.slice(from, at + 80)]
 }
 
-export const issuedDocumentsCheck = defineCheck({
+export const issuedDocumentsCheck = defineSimulationCheck({
   name: '1 papers',
   compares: ['statements', 'papers read again', 'archived papers'],
   begin(office, compare) {
@@ -21,7 +21,8 @@ export const issuedDocumentsCheck = defineCheck({
     return async () => {
       const {papers} = office.model
       for (const {href, text, says} of papers.slice(checked))
-        for (const words of says) compare('statements', `${href} says ${words}`, text.includes(plainText(words)), true)
+        for (const words of says)
+          compare('statements', `${href} says ${words}`, text.includes(extractComparableText(words)), true)
       checked = papers.length
       for (const {href, reader, text} of papers.filter(isDue))
         compare('papers read again', href, ...difference(await office.text(reader, href), text))

@@ -3,8 +3,8 @@
 import {readAuditFigures} from '../../support/audit/audit-figures.ts'
 import {readComplianceFigures} from '../../support/compliance/compliance-figures.ts'
 import {addDays, type Day, fiscalYearOf} from '../model/days.ts'
-import {firstDay, type Office} from '../office.ts'
-import {defineCheck} from './check.ts'
+import {type Office, simulationStartDay} from '../office.ts'
+import {defineSimulationCheck} from './check.ts'
 
 const monthsToReread = [1, 7, 25, 97]
 
@@ -13,7 +13,7 @@ async function knownOn(office: Office, day: Day): Promise<number[]> {
   return tallies[0].counts.map(({count}: {count: number}) => count)
 }
 
-export const sameFiguresCheck = defineCheck({
+export const figuresMatchAcrossPagesCheck = defineSimulationCheck({
   name: '5 same figures',
   compares: ['figures', 'figures of zero', 'scores', 'past days'],
   begin(office, compare) {
@@ -48,7 +48,7 @@ export const sameFiguresCheck = defineCheck({
       }
       for (const [age, [day, known]] of [...pastDays].reverse().entries())
         if (monthsToReread.includes(age + 1)) compare('past days', day, await knownOn(office, day), known)
-      if (today > firstDay) pastDays.set(addDays(today, -1), await knownOn(office, addDays(today, -1)))
+      if (today > simulationStartDay) pastDays.set(addDays(today, -1), await knownOn(office, addDays(today, -1)))
     }
   },
 })

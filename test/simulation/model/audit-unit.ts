@@ -2,16 +2,19 @@
 import {addMonths, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
 import type {Duty, OfficeModel} from './records.ts'
 
-export const yearEndDuty = (rule: string, year: number): Duty => ({rule, dueOn: dayInFiscalYear(year, '09-30')})
+export const buildDutyDueAtYearEnd = (rule: string, year: number): Duty => ({
+  rule,
+  dueOn: dayInFiscalYear(year, '09-30'),
+})
 
 /**
  * Builds a yearly duty for the fiscal year `year`. `previousActs` has the dates on which the previous year's duty was
  * performed. The deadline is twelve months after the last such date within the previous fiscal year. If there is no
  * such date, the deadline is the end of `year`.
  */
-export function anniversaryDuty(rule: string, year: number, previousActs: Day[]): Duty {
+export function buildDutyDueOnAnniversary(rule: string, year: number, previousActs: Day[]): Duty {
   const lastOn = previousActs.findLast((day) => fiscalYearOf(day) === year - 1)
-  return lastOn ? {rule, dueOn: addMonths(lastOn, 12)} : yearEndDuty(rule, year)
+  return lastOn ? {rule, dueOn: addMonths(lastOn, 12)} : buildDutyDueAtYearEnd(rule, year)
 }
 
 /**
@@ -27,7 +30,7 @@ export function trackYearlyDuty(model: OfficeModel, rule: string): (year: number
     const days = acts.getOrInsert(year, [])
     days.push(day)
     model.release(duties.get(year + 1))
-    duties.set(year + 1, model.owe(anniversaryDuty(rule, year + 1, days)))
+    duties.set(year + 1, model.owe(buildDutyDueOnAnniversary(rule, year + 1, days)))
   }
 }
 
@@ -44,7 +47,7 @@ export class PlanProgress {
    * another year.
    */
   approve(year: number, day: Day, items: string[], droppedItems: string[]): Duty {
-    const duty = yearEndDuty('comptroller-general/annual-plan-carried-out', year)
+    const duty = buildDutyDueAtYearEnd('comptroller-general/annual-plan-carried-out', year)
     this.#itemsByDuty.set(duty, new Set(items))
     this.finish(droppedItems, day)
     return duty

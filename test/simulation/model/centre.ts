@@ -8,7 +8,7 @@ export type CentreMatterStatus = 'working' | 'reported' | 'closed' | 'joined' | 
  * The status changes of one petition, ordered by when they happened and not by when they were entered. The first event
  * is the petition's receipt.
  */
-export type MatterEvents = {day: Day; status: CentreMatterStatus}[]
+export type MatterStatusHistory = {day: Day; status: CentreMatterStatus}[]
 
 const isOpen = (status: CentreMatterStatus | undefined) => status === 'working' || status === 'reported'
 
@@ -16,7 +16,7 @@ const isOpen = (status: CentreMatterStatus | undefined) => status === 'working' 
  * Calculates the totals of the centre's report for a period. A matter that is merged or handed to HR in the period of
  * its receipt is not counted.
  */
-export function countMattersInPeriod(register: MatterEvents[], from: Day, until: Day) {
+export function countMattersInPeriod(register: MatterStatusHistory[], from: Day, until: Day) {
   const total = {carried: 0, received: 0, returned: 0, working: 0, reported: 0, closed: 0, left: 0}
   for (const events of register) {
     const before = events.findLast(({day}) => day < from)
@@ -37,7 +37,7 @@ const shortDuty = (rule: string, dueOn: Day): Duty => ({...duty(rule, dueOn), is
  * Builds the centre's duties, with the periods of Mukda's default settings. A letter whose receipt is not confirmed
  * counts as received after seven days.
  */
-export const centreDuties = {
+export const petitionDutyBuilders = {
   notify: (receivedOn: Day) => shortDuty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
   refer: (receivedOn: Day) =>
     shortDuty('interior/matter-sent-on', workingDays(addDays(receivedOn, 1), addDays(receivedOn, 20))[2] ?? receivedOn),

@@ -8,7 +8,7 @@ const planRule = 'comptroller-general/risk-plan-yearly'
  * Builds the duties of internal control and risk management. The report's 90 days are set by law. The risk plan's two
  * deadlines are Mukda's default settings.
  */
-export const controlDuties = {
+export const internalControlDutyBuilders = {
   report: (year: number): Duty => ({
     rule: 'comptroller-general/internal-control-report-in-90-days',
     dueOn: addDays(dayInFiscalYear(year, '09-30'), 90),

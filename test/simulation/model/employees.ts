@@ -1,6 +1,6 @@
 // The contracts, vacation and wages of government employees (พนักงานราชการ).
 import {addDays, type Day, dayInFiscalYear} from './days.ts'
-import {leaveInYear} from './law.ts'
+import {countLeaveDaysInYear} from './law.ts'
 import type {Duty, Employee} from './records.ts'
 
 /** The maximum wage of each pay group. Mukda has no defaults for these, so the simulated office enters them. */
@@ -9,7 +9,7 @@ export const maxWages = {services: 20_210, administration: 34_700}
 export const isEmployedOn = ({enteredOn, leftOn}: Employee, day: Day): boolean =>
   enteredOn <= day && !(leftOn && leftOn <= day)
 
-export const contractEnd = ({contracts}: Employee, day: Day): Day | undefined =>
+export const findContractEndDate = ({contracts}: Employee, day: Day): Day | undefined =>
   contracts.findLast(({from}) => from <= day)?.to
 
 /**
@@ -26,13 +26,13 @@ export const currentWage = ({firstWage, rates, payGroup}: Employee): number =>
  * Calculates an employee's vacation days carried into a year and remaining in it. At most five days are carried over,
  * and only after a full year of service by 30 September.
  */
-export function employeeVacation(employee: Employee, year: number): {carried: number; left: number} {
+export function calculateEmployeeVacation(employee: Employee, year: number): {carried: number; left: number} {
   const hasFullYear = employee.enteredOn <= dayInFiscalYear(year - 1, '10-01')
-  const carried = hasFullYear ? Math.min(5, employeeVacation(employee, year - 1).left) : 0
-  return {carried, left: 10 + carried - leaveInYear(employee, 'vacation', year)}
+  const carried = hasFullYear ? Math.min(5, calculateEmployeeVacation(employee, year - 1).left) : 0
+  return {carried, left: 10 + carried - countLeaveDaysInYear(employee, 'vacation', year)}
 }
 
-export const wageIncreaseDuty = (from: Day): Duty => ({
+export const buildWageIncreaseDuty = (from: Day): Duty => ({
   rule: 'civil-service/employee-rise-ordered',
   dueOn: addDays(from, 90),
 })

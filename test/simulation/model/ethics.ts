@@ -2,7 +2,7 @@
 import {dayInFiscalYear} from './days.ts'
 import type {Duty} from './records.ts'
 
-export const ethicsReportDuty = (year: number): Duty => ({
+export const buildEthicsReportDuty = (year: number): Duty => ({
   rule: 'civil-service/ethics-report-in-october',
   dueOn: dayInFiscalYear(year + 1, '10-31'),
 })

@@ -12,20 +12,20 @@ function leaveDays({leaves}: Pick<Person, 'leaves'>, kinds: Leave['kind'][], fro
   return sum
 }
 
-export const leaveInYear = (person: Pick<Person, 'leaves'>, kind: Leave['kind'], year: number): number =>
+export const countLeaveDaysInYear = (person: Pick<Person, 'leaves'>, kind: Leave['kind'], year: number): number =>
   leaveDays(person, [kind], dayInFiscalYear(year, '10-01'), dayInFiscalYear(year, '09-30'))
 
 /**
  * Calculates the vacation days carried into a year. Together with the year's ten new days they may total 20, or 30
  * after ten years of continuous service.
  */
-export function vacationCarried(person: Person, year: number): number {
+export function calculateCarriedVacationDays(person: Person, year: number): number {
   const maxDays = addMonths(person.enteredOn, 120) <= dayInFiscalYear(year, '10-01') ? 30 : 20
   return Math.min(maxDays - 10, person.vacationBrought.get(year) ?? vacationLeft(person, year - 1))
 }
 
 export const vacationLeft = (person: Person, year: number): number =>
-  10 + vacationCarried(person, year) - leaveInYear(person, 'vacation', year)
+  10 + calculateCarriedVacationDays(person, year) - countLeaveDaysInYear(person, 'vacation', year)
 
 /**
  * The calculation bases for salary increases by level: the Civil Service Commission's table of 2560, with the extended
@@ -68,7 +68,7 @@ const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn})
  * Builds duties with their due dates. An office's deadline is not extended if it falls on a holiday. The periods of 30,
  * 60 and 90 days are Mukda's default settings, not law.
  */
-export const modelDuties = {
+export const modelDutyBuilders = {
   plan: (year: number) =>
     duty('comptroller-general/annual-plan-approved-in-september', dayInFiscalYear(year - 1, '09-30')),
   report: (fieldworkEnd: Day) => duty('comptroller-general/audit-report-within-two-months', addMonths(fieldworkEnd, 2)),
@@ -98,6 +98,6 @@ export const isDutyBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today
  */
 export function expandFollowUpRounds(first: Duty, today: Day): Duty[] {
   if (first.rule !== followUpRule || !isDutyBreached(first, today)) return [first]
-  const next = {...first, ...modelDuties.followUp(first.dueOn)}
+  const next = {...first, ...modelDutyBuilders.followUp(first.dueOn)}
   return [first, ...expandFollowUpRounds(next, today)]
 }

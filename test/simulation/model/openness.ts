@@ -3,12 +3,12 @@
 import {addDays, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
 import {type Complaint, type Duty, type Order, posts} from './records.ts'
 
-export const disclosureDuty = (closesOn: Day): Duty => ({
+export const buildPublicDisclosureDuty = (closesOn: Day): Duty => ({
   rule: 'anti-corruption/disclosure-items-published',
   dueOn: closesOn,
 })
 
-export const giftPolicyDuty = (year: number): Duty => ({
+export const buildGiftPolicyDuty = (year: number): Duty => ({
   rule: 'anti-corruption/gift-policy-yearly',
   dueOn: dayInFiscalYear(year, '09-30'),
 })
@@ -17,7 +17,7 @@ export const giftPolicyDuty = (year: number): Duty => ({
  * Builds the duty to notify the National Anti-Corruption Commission (NACC) when someone takes or leaves a position that
  * requires an asset declaration. Section 107 of the NACC Act allows 30 days.
  */
-export const postChangeDuty = ({orderedOn}: Order): Duty => ({
+export const buildPostChangeNoticeDuty = ({orderedOn}: Order): Duty => ({
   rule: 'anti-corruption/post-change-notified',
   dueOn: addDays(orderedOn, 30),
   isTooShortToForecast: true,
@@ -27,7 +27,7 @@ export const postChangeDuty = ({orderedOn}: Order): Duty => ({
  * Whether an order fills or vacates a position whose holder must declare assets. By default these are executive and
  * managerial positions.
  */
-export const changesListedPost = ({kind, person}: Order): boolean =>
+export const affectsAssetDeclaringPost = ({kind, person}: Order): boolean =>
   ['move-in', 'move-out', 'retire'].includes(kind) && ['บริหาร', 'อำนวยการ'].includes(posts[person.post].type)
 
 /** Returns the published numbers of received, finished and pending complaints, or null if they would identify a person. */

@@ -2,7 +2,7 @@
 import {dayInFiscalYear} from './days.ts'
 import type {Duty} from './records.ts'
 
-export const pmqaSubmissionDuty = (year: number): Duty => ({
+export const buildPmqaSubmissionDuty = (year: number): Duty => ({
   rule: 'public-sector-development/pmqa-submitted',
   dueOn: dayInFiscalYear(year + 1, '10-31'),
 })

@@ -22,7 +22,7 @@ export type ModelDataBreach = {
   hasLateReason: boolean
 }
 
-export const dataRequestDuty = ({kind, receivedOn}: DataRequest): Duty => ({
+export const buildDataRequestAnswerDuty = ({kind, receivedOn}: DataRequest): Duty => ({
   rule: `data-protection/${kind === 'erase' || kind === 'object' ? 'erasure-or-objection-answered' : 'access-in-30-days'}`,
   dueOn: addDays(receivedOn, 30),
   reader: 'secretary',
@@ -33,7 +33,7 @@ export const dataRequestDuty = ({kind, receivedOn}: DataRequest): Duty => ({
  * Builds the notification duty for a data breach that has been notified. A notification later than 72 hours is excused
  * if it gives reasons and is sent within 15 days.
  */
-export function breachNoticeDuty({knownOn, hoursToNotice, hasLateReason}: ModelDataBreach): Duty {
+export function buildDataBreachNoticeDuty({knownOn, hoursToNotice, hasLateReason}: ModelDataBreach): Duty {
   const dueOn = addDays(knownOn, 3)
   return {
     rule: 'data-protection/breach-in-72-hours',
@@ -46,11 +46,11 @@ export function breachNoticeDuty({knownOn, hoursToNotice, hasLateReason}: ModelD
 }
 
 /** Returns for each kind the number of all requests, and of those that are granted, refused, waiting and late. */
-export const countRequests = (requests: DataRequest[], today: Day): number[][] =>
+export const countDataRequestsByKind = (requests: DataRequest[], today: Day): number[][] =>
   requestKinds.map((kind) => {
     const all = requests.filter((request) => request.kind === kind)
     const byState = ['granted', 'refused', 'waiting'].map((state) => all.filter((request) => request.state === state))
-    const late = all.filter((request) => (request.answeredOn ?? today) > dataRequestDuty(request).dueOn)
+    const late = all.filter((request) => (request.answeredOn ?? today) > buildDataRequestAnswerDuty(request).dueOn)
     return [all, ...byState, late].map(({length}) => length)
   })
 

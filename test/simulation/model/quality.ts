@@ -13,13 +13,13 @@ export type Recommendation = {
   linkedOn?: Day
 }
 
-export const externalAssessmentDuty = (lastOn: Day): Duty => ({
+export const buildExternalAssessmentDuty = (lastOn: Day): Duty => ({
   rule: 'comptroller-general/external-assessment-every-five-years',
   dueOn: addMonths(lastOn, 60),
 })
 
 /** Builds the duty to make an improvement plan after an assessment. The 60 days are Mukda's default setting. */
-export const improvementPlanDuty = (completedOn: Day): Duty => ({
+export const buildImprovementPlanDuty = (completedOn: Day): Duty => ({
   rule: 'internal-auditors/improvement-plan-after-assessment',
   dueOn: addDays(completedOn, 60),
 })
@@ -53,7 +53,7 @@ export class QualityRecords {
     const external = open.filter(({isExternal}) => isExternal).length
     return [
       formatPrintedDay(lastOn),
-      formatPrintedDay(externalAssessmentDuty(lastOn).dueOn),
+      formatPrintedDay(buildExternalAssessmentDuty(lastOn).dueOn),
       `ภายนอก ${external} ข้อ และจากการประเมินตนเอง ${open.length - external} ข้อ`,
     ]
   }

@@ -1,8 +1,8 @@
 // The agencies' performance agreements: typed once, then renewed, signed by both sides, and reported on.
 import {agreementIndicatorInputs} from '../../support/performance/agreements.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear} from '../model/days.ts'
-import {modelDuties} from '../model/law.ts'
+import {modelDutyBuilders} from '../model/law.ts'
 import {type Agency, units} from '../model/records.ts'
 import {firstYear, type Office, type Story} from '../office.ts'
 
@@ -38,7 +38,7 @@ async function sign(office: Office, agency: Agency, path: string) {
  * Enters and submits an agency's results.
  * @returns The expected score: the levels reached, weighted 40, 35.5 and 24.5.
  */
-async function report(office: Office, dice: Dice, agency: Agency, path: string): Promise<number> {
+async function report(office: Office, dice: StoryRandom, agency: Agency, path: string): Promise<number> {
   const sender = office.model.successorOf(agency) === agency ? office.model.headOf(agency) : 'hr'
   const [percent, days] = [dice.between(70, 90), dice.between(1, 5)]
   const {rows} = await office.read(sender, `${path}/results`)
@@ -53,10 +53,10 @@ async function report(office: Office, dice: Dice, agency: Agency, path: string):
 
 export const agreementsStory: Story = async function* (office, dice, year) {
   const {model} = office
-  const duty = model.owe(modelDuties.agreement(year))
+  const duty = model.owe(modelDutyBuilders.agreement(year))
   yield dayInFiscalYear(year - 1, '09-20')
   const paths = await draft(office, year)
-  const signings = new Map([...paths.values()].map((path) => [path, model.owe(modelDuties.signing(year))]))
+  const signings = new Map([...paths.values()].map((path) => [path, model.owe(modelDutyBuilders.signing(year))]))
   for (const path of paths.values())
     model.matters.set(path, {title: String(year), list: '/agreements', owners: () => ['hr']})
   yield dayInFiscalYear(year, dice.pick(['10-01', '10-20', '10-20', '11-10']))

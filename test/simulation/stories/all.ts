@@ -70,4 +70,5 @@ export const stories: Record<string, Entry> = {
   operating: {story: administratorStory},
 }
 
-export const playsAllStories = (names: string[]): boolean => Object.keys(stories).every((name) => names.includes(name))
+export const includesAllStories = (names: string[]): boolean =>
+  Object.keys(stories).every((name) => names.includes(name))

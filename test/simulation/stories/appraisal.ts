@@ -2,12 +2,12 @@
 // and the other scores are imported as if from paper forms.
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {appraisalIndicatorInput, uniformLevelsInput} from '../../support/performance/appraisals.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {addDays, addMonths, type Day, fiscalYearOf} from '../model/days.ts'
-import {isSalarySetByProvince, modelDuties} from '../model/law.ts'
+import {isSalarySetByProvince, modelDutyBuilders} from '../model/law.ts'
 import {isServingOn, type Person} from '../model/records.ts'
 import {buildCsvUpload, listOptionValues, type Office, type StorySteps, workDayAfter} from '../office.ts'
-import {findFileClerk} from './staff.ts'
+import {findPostThatEditsPersonnelFile} from './staff.ts'
 
 export type ScoresByPerson = Map<Person, number>
 
@@ -15,7 +15,7 @@ export type ScoresByPerson = Map<Person, number>
  * Draws random appraisal scores for the officials in the province's salary round who were serving on 1 March or 1
  * September.
  */
-export function drawScores({model}: Office, dice: Dice, increaseFrom: Day): ScoresByPerson {
+export function generateAppraisalScores({model}: Office, dice: StoryRandom, increaseFrom: Day): ScoresByPerson {
   const people = model.people.filter(
     (person) => isSalarySetByProvince(person) && isServingOn(person, addMonths(increaseFrom, -1)),
   )
@@ -23,7 +23,7 @@ export function drawScores({model}: Office, dice: Dice, increaseFrom: Day): Scor
 }
 
 export const buildScoreUploads = (scores: ScoresByPerson) =>
-  [...Map.groupBy(scores, ([person]) => findFileClerk(person))].map(([clerk, rows]) => ({
+  [...Map.groupBy(scores, ([person]) => findPostThatEditsPersonnelFile(person))].map(([clerk, rows]) => ({
     clerk,
     file: buildCsvUpload(['ชื่อ-สกุล,คะแนนรวม', ...rows.map(([{name}, score]) => `${name},${score}`)]),
   }))
@@ -66,11 +66,15 @@ async function formOf({db}: Office, round: string, {officialId}: Person) {
   return {form, shares: rows.map(({id, state}) => ({href: `${form}/shares/${id}`, isAgreed: state !== 'agreeing'}))}
 }
 
-export async function* playAppraisalRound(office: Office, dice: Dice, increaseFrom: Day): StorySteps<ScoresByPerson> {
+export async function* playAppraisalRound(
+  office: Office,
+  dice: StoryRandom,
+  increaseFrom: Day,
+): StorySteps<ScoresByPerson> {
   const {model} = office
   const startsOn = addMonths(increaseFrom, -6)
   yield workDayAfter(startsOn)
-  const duty = model.owe(modelDuties.appraisal(addDays(increaseFrom, -1)))
+  const duty = model.owe(modelDutyBuilders.appraisal(addDays(increaseFrom, -1)))
   const round = await announce(office, startsOn)
   const accountant = model.holder('accountant')
   const {form, shares} = await formOf(office, round, accountant)
@@ -92,7 +96,7 @@ export async function* playAppraisalRound(office: Office, dice: Dice, increaseFr
     await office.fill('treasuryHead', `${href}/scores`, uniformLevelsInput(String(level)))
   }
   await office.fill('governor', `${form}/review`, {agrees: 'yes'})
-  const scores = drawScores(office, dice, increaseFrom)
+  const scores = generateAppraisalScores(office, dice, increaseFrom)
   scores.delete(accountant)
   for (const {clerk, file} of buildScoreUploads(scores)) {
     const preview = await office.post(clerk, `${round}/paper-scores`, {}, file)

@@ -1,6 +1,6 @@
 // The yearly duties of the audit unit and of each auditor. Some are done late, and some after their year has ended.
-import type {Dice} from '../dice.ts'
-import {anniversaryDuty, trackYearlyDuty, yearEndDuty} from '../model/audit-unit.ts'
+import type {StoryRandom} from '../dice.ts'
+import {buildDutyDueAtYearEnd, buildDutyDueOnAnniversary, trackYearlyDuty} from '../model/audit-unit.ts'
 import {type Day, dayInFiscalYear} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
 import {firstYear, type Office, type Story} from '../office.ts'
@@ -8,7 +8,7 @@ import {firstYear, type Office, type Story} from '../office.ts'
 const trainingGoalHours = 40
 
 /** Picks a day in the summer of a year, or sometimes in the October after it. */
-export const pickYearlyDay = (dice: Dice, year: number): Day =>
+export const pickYearlyDutyDate = (dice: StoryRandom, year: number): Day =>
   dice.chance(0.25) ? dayInFiscalYear(year + 1, '10-20') : dayInFiscalYear(year, dice.pick(['06-10', '07-10', '08-10']))
 
 export const charterAndIndependenceStory: Story = async function* (office, dice) {
@@ -28,8 +28,8 @@ export const charterAndIndependenceStory: Story = async function* (office, dice)
   })
   await confirmIndependence(firstYear - 1)
   for (let year = firstYear; ; year++) {
-    const review = office.model.owe(yearEndDuty('comptroller-general/charter-reviewed-yearly', year))
-    yield pickYearlyDay(dice, year)
+    const review = office.model.owe(buildDutyDueAtYearEnd('comptroller-general/charter-reviewed-yearly', year))
+    yield pickYearlyDutyDate(dice, year)
     await office.fill('chiefAuditor', `${charter}/review`, {
       reviewedOn: office.typedToday,
       fiscalYear: String(year),
@@ -68,11 +68,13 @@ export const auditorDutiesStory = (post: 'chiefAuditor' | 'auditor'): Story =>
       yield dayInFiscalYear(year, '03-01')
       const auditor = model.holder(post)
       const previousActs = previous.auditor === auditor && previous.year === year - 1 ? [previous.day] : []
-      const ethics = model.owe(anniversaryDuty('comptroller-general/code-of-ethics-acknowledged', year, previousActs))
-      const training = model.owe(yearEndDuty('internal-auditors/auditor-training-hours', year))
+      const ethics = model.owe(
+        buildDutyDueOnAnniversary('comptroller-general/code-of-ethics-acknowledged', year, previousActs),
+      )
+      const training = model.owe(buildDutyDueAtYearEnd('internal-auditors/auditor-training-hours', year))
       const [springHours, laterHours] = [dice.pick([24, 30]), dice.pick([15.75, 16])]
       await recordTraining(office, auditor, year, springHours)
-      yield pickYearlyDay(dice, year)
+      yield pickYearlyDutyDate(dice, year)
       if (model.holder(post) !== auditor) {
         office.note('auditor left with open duties')
         continue

@@ -6,9 +6,9 @@ import {findingInput} from '../../support/audit/findings.ts'
 import {findingResponseInput} from '../../support/audit/follow-up.ts'
 import {auditMeetingInput, procedureInput} from '../../support/audit/programmes.ts'
 import {workingPaperInput} from '../../support/audit/working-papers.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {addDays, addMonths, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
-import {modelDuties} from '../model/law.ts'
+import {modelDutyBuilders} from '../model/law.ts'
 import {type Agency, isServingSince, type Person} from '../model/records.ts'
 import {type Fields, listOptionValues, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {listUnstartedAudits, plannedAuditTopics} from './plan.ts'
@@ -77,7 +77,7 @@ async function prepare(office: Office, audit: Audit) {
   await advance(office, audit)
 }
 
-async function examine(office: Office, dice: Dice, audit: Audit): Promise<Finding> {
+async function examine(office: Office, dice: StoryRandom, audit: Audit): Promise<Finding> {
   const {path} = audit
   const {items} = await office.read('auditor', `${path}/programme`)
   const paper = await office.fill('auditor', `${path}/papers/new`, {
@@ -100,10 +100,10 @@ async function examine(office: Office, dice: Dice, audit: Audit): Promise<Findin
   return {id, baht, dueOn}
 }
 
-async function* hear(office: Office, dice: Dice, audit: Audit, {id, baht, dueOn}: Finding): StorySteps {
+async function* hear(office: Office, dice: StoryRandom, audit: Audit, {id, baht, dueOn}: Finding): StorySteps {
   const {model} = office
   const {path, title, agency} = audit
-  const duty = model.owe(modelDuties.response(office.today))
+  const duty = model.owe(modelDutyBuilders.response(office.today))
   const letter = office.nextLetter()
   await advance(office, audit, {letter, responseDueOn: formatTypedDay(duty.dueOn)})
   await office.file('chiefAuditor', `${path}/report/draft-letter`, [title, letter], audit.people)
@@ -170,9 +170,9 @@ export const auditStory = (...dates: string[]): Story =>
     yield* wait(office, audit, dice.between(1, 3))
     const finding = await examine(office, dice, audit)
     model.plans.finish([next.lineageId], office.today)
-    const report = model.owe(modelDuties.report(office.today))
-    const action = model.owe(modelDuties.action(finding.dueOn))
-    const firstFollowUp = model.owe(modelDuties.followUp(office.today))
+    const report = model.owe(modelDutyBuilders.report(office.today))
+    const action = model.owe(modelDutyBuilders.action(finding.dueOn))
+    const firstFollowUp = model.owe(modelDutyBuilders.followUp(office.today))
     yield* hear(office, dice, audit, finding)
     yield* wait(office, audit, dice.pick([1, 2, 4, 5]))
     const request = await submitReport(office, audit)
@@ -189,7 +189,7 @@ export const auditStory = (...dates: string[]): Story =>
     yield workDayAfter(office.today, 2)
     await repay(office, audit, finding, dice.between(500, 3000))
     firstFollowUp.doneOn = office.today
-    const nextFollowUp = model.owe(modelDuties.followUp(office.today))
+    const nextFollowUp = model.owe(modelDutyBuilders.followUp(office.today))
     yield workDayAfter(office.today, dice.pick([3, 4, 16]))
     await repay(office, audit, finding, finding.baht)
     nextFollowUp.doneOn = office.today

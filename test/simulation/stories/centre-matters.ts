@@ -1,13 +1,13 @@
 // Scenarios for matters of the Damrongtham centre, from receipt to closing.
 import assert from 'node:assert/strict'
-import type {Dice} from '../dice.ts'
-import {type CentreMatterStatus, centreDuties, type MatterEvents} from '../model/centre.ts'
+import type {StoryRandom} from '../dice.ts'
+import {type CentreMatterStatus, type MatterStatusHistory, petitionDutyBuilders} from '../model/centre.ts'
 import {addDays, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type StorySteps, workDayAfter} from '../office.ts'
 import {takeDocketStep} from './complaint.ts'
 
-export type CentreStoryContext = {office: Office; dice: Dice; register: MatterEvents[]}
+export type CentreStoryContext = {office: Office; dice: StoryRandom; register: MatterStatusHistory[]}
 
 const mattersPath = '/damrongtham/matters'
 
@@ -30,8 +30,8 @@ async function receiveMatter(
   assert(receipt.status === 200, `registering a matter answers ${receipt.status}: ${receipt.text}`)
   const id: string = receipt.json().id
   const href = `${mattersPath}/${id}`
-  const events: MatterEvents = []
-  const notification = model.owe(centreDuties.notify(office.today))
+  const events: MatterStatusHistory = []
+  const notification = model.owe(petitionDutyBuilders.notify(office.today))
   const fill = (form: string, fields: Fields) => office.fill('centreHead', `${href}/${form}`, fields)
 
   function enterStatus(status: CentreMatterStatus, day = office.today) {
@@ -61,11 +61,11 @@ async function receiveMatter(
  * Simulates a referral to an agency, which answers in time or after a reminder. The answer's date may be mistyped and
  * corrected.
  */
-export async function* referToAgency(centre: CentreStoryContext): StorySteps {
+export async function* simulateAgencyReferral(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const {model} = office
   const matter = await receiveMatter(centre, 'ไฟฟ้าดับทั้งหมู่บ้าน', 'ถนน น้ำ และไฟฟ้า')
-  const referral = model.owe(centreDuties.refer(office.today))
+  const referral = model.owe(petitionDutyBuilders.refer(office.today))
   const agencyId = office.unitIds[model.successorOf(dice.pick(['treasury', 'energy']))]
   const link = await matter.fill('links/new', {agencyId, proposedOn: office.typedToday})
   const request = `/decisions/${await findNewestId(office, 'decision')}`
@@ -74,7 +74,7 @@ export async function* referToAgency(centre: CentreStoryContext): StorySteps {
   if (dice.chance(0.3)) yield workDayAfter(office.today)
   await office.sign('chief', request)
   referral.doneOn = office.today
-  const answer = model.owe(centreDuties.answer(office.today))
+  const answer = model.owe(petitionDutyBuilders.answer(office.today))
   yield workDayAfter(office.today)
   await matter.notify('progress')
   yield workDayAfter(office.today)
@@ -102,7 +102,7 @@ export async function* referToAgency(centre: CentreStoryContext): StorySteps {
  * Simulates merging one petition into another, and sometimes separating them again. The closing of the main petition is
  * entered a month late.
  */
-export async function* joinTwoMatters(centre: CentreStoryContext): StorySteps {
+export async function* simulatePetitionMerger(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const leading = await receiveMatter(centre, 'ฟาร์มหมูส่งกลิ่น', 'เหตุเดือดร้อนรำคาญ')
   const other = await receiveMatter(centre, 'น้ำเสียไหลลงนา', 'เหตุเดือดร้อนรำคาญ')
@@ -134,7 +134,7 @@ export async function* joinTwoMatters(centre: CentreStoryContext): StorySteps {
  * Simulates handing a petition to HR as a complaint against an official. HR finds that the petition concerns a public
  * service, and returns it to the Damrongtham centre.
  */
-export async function* handOverToHr(centre: CentreStoryContext): StorySteps {
+export async function* simulatePetitionHandoverToHr(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const complaint: Complaint = {category: 'duty', receivedOn: office.today}
   const matter = await receiveMatter(centre, 'เงินสงเคราะห์ล่าช้า', 'สวัสดิการ')
@@ -162,7 +162,7 @@ export async function* mediateDispute(centre: CentreStoryContext): StorySteps {
   const matter = await receiveMatter(centre, 'ตู้เย็นใหม่ไม่เย็น', 'คุ้มครองผู้บริโภค', 'consumer')
   const sheet = {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน', evidenceComplete: 'yes'}
   const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up']
-  const noticesDuty = centreDuties.consumerNotices(office.today)
+  const noticesDuty = petitionDutyBuilders.consumerNotices(office.today)
   if (dice.chance(0.3)) yield workDayAfter(office.today)
   await matter.fill('consumer/sheet', {...sheet, notices, noticesToldOn: office.typedToday})
   model.owe({...noticesDuty, doneOn: office.today})
@@ -173,7 +173,9 @@ export async function* mediateDispute(centre: CentreStoryContext): StorySteps {
   yield meetingOn
   const result = dice.pick(['agreed', 'failed'])
   await matter.fill('consumer/record', {heldOn: office.typedToday, present: 'คู่กรณีทั้งสองฝ่าย', result})
-  const duty = model.owe((result === 'agreed' ? centreDuties.mediation : centreDuties.referDispute)(meetingOn))
+  const duty = model.owe(
+    (result === 'agreed' ? petitionDutyBuilders.mediation : petitionDutyBuilders.referDispute)(meetingOn),
+  )
   yield workDayAfter(office.today, dice.pick([2, 4, 10]))
   duty.doneOn = office.today
   if (result === 'agreed') await matter.fill('consumer/agreement', {settledOn: office.typedToday, terms: 'คืนเงิน'})

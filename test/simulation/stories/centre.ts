@@ -1,17 +1,23 @@
 // The Damrongtham centre works on several matters at a time, and reports each month and each year.
-import {centreDuties, countMattersInPeriod} from '../model/centre.ts'
+import {countMattersInPeriod, petitionDutyBuilders} from '../model/centre.ts'
 import {addDays, addMonths, type Day, dayInFiscalYear, fiscalYearOf} from '../model/days.ts'
-import {firstDay, firstYear, type Story, type StorySteps, workDayAfter} from '../office.ts'
-import {type CentreStoryContext, handOverToHr, joinTwoMatters, mediateDispute, referToAgency} from './centre-matters.ts'
+import {firstYear, type Story, type StorySteps, simulationStartDay, workDayAfter} from '../office.ts'
+import {
+  type CentreStoryContext,
+  mediateDispute,
+  simulateAgencyReferral,
+  simulatePetitionHandoverToHr,
+  simulatePetitionMerger,
+} from './centre-matters.ts'
 
 const reportsPath = '/damrongtham/reports'
 
 /** The scenario that starts on each of these dates every year. */
 const arrivals: Record<string, (centre: CentreStoryContext) => StorySteps> = {
-  '09-10': referToAgency,
-  '09-20': joinTwoMatters,
-  '12-20': handOverToHr,
-  '02-01': referToAgency,
+  '09-10': simulateAgencyReferral,
+  '09-20': simulatePetitionMerger,
+  '12-20': simulatePetitionHandoverToHr,
+  '02-01': simulateAgencyReferral,
   '05-10': mediateDispute,
 }
 
@@ -52,17 +58,17 @@ async function sendReport(
 
 async function* sendReports(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
-  const oweReport = (from: Day) => office.model.owe(centreDuties.monthlyReport(findMonthEnd(from)))
+  const oweReport = (from: Day) => office.model.owe(petitionDutyBuilders.monthlyReport(findMonthEnd(from)))
   // The report for the month before the simulation starts is due after the start, so record it from paper.
   const paper = {sentOn: office.typedToday, letterNumber: office.nextLetter(), closingBalance: '0'}
-  const monthBefore = addMonths(firstDay, -1)
+  const monthBefore = addMonths(simulationStartDay, -1)
   await office.fill('centreHead', `${reportsPath}/from-paper?month=${monthBefore.slice(0, 7)}`, paper)
   oweReport(monthBefore).doneOn = office.today
   // The forecast looks 90 days ahead, so the model also needs the duties for the coming reports.
-  const duties = [0, 1, 2, 3].map((months) => oweReport(addMonths(firstDay, months)))
+  const duties = [0, 1, 2, 3].map((months) => oweReport(addMonths(simulationStartDay, months)))
   let monthBalance = 0
   let yearBalance = 0
-  for (let from = firstDay; ; from = addMonths(from, 1)) {
+  for (let from = simulationStartDay; ; from = addMonths(from, 1)) {
     const until = findMonthEnd(from)
     yield workDayAfter(until, dice.chance(0.15) ? 3 : 2)
     monthBalance = await sendReport(centre, `month=${from.slice(0, 7)}`, from, until, monthBalance)
@@ -78,7 +84,7 @@ async function* sendReports(centre: CentreStoryContext): StorySteps {
 
 export const centreStory: Story = async function* (office, dice) {
   const centre: CentreStoryContext = {office, dice, register: []}
-  const nextDays = new Map<StorySteps, Day>([[sendReports(centre), firstDay]])
+  const nextDays = new Map<StorySteps, Day>([[sendReports(centre), simulationStartDay]])
   for (;;) {
     const course = arrivals[office.today.slice(5)]
     if (course) nextDays.set(course(centre), office.today)

@@ -5,7 +5,7 @@ import {scan} from '../../support/audit/audit-paper.ts'
 import {acceptedScreeningInput} from '../../support/audit/triage.ts'
 import {complaintInput, namedComplainantInput} from '../../support/integrity/complaints.ts'
 import {dayInFiscalYear} from '../model/days.ts'
-import {modelDuties} from '../model/law.ts'
+import {modelDutyBuilders} from '../model/law.ts'
 import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 
@@ -51,7 +51,7 @@ export const complaintStory: Story = async function* (office, dice, year) {
   const docket = await office.post('hr', '/integrity/complaints/new', entry)
   const record: Complaint = {category: complaintInput.category, receivedOn: office.today}
   model.complaints.push(record)
-  const duty = model.owe(modelDuties.complaint(office.today))
+  const duty = model.owe(modelDutyBuilders.complaint(office.today))
   model.matters.set(docket, {title, list: '/integrity/complaints', owners: () => ['hr']})
   model.pagesOfPost.push({post: 'hr', href: docket})
   yield workDayAfter(office.today, dice.chance(0.3) ? 2 : 1)
@@ -62,14 +62,14 @@ export const complaintStory: Story = async function* (office, dice, year) {
   await takeDocketStep(office, docket, 'screened', acceptedScreeningInput)
   // The governor can read a case only after it has been submitted for decision.
   model.pagesOfPost.push({post: 'governor', href: docket})
-  const factFinding = model.owe(modelDuties.factFinding(office.today))
+  const factFinding = model.owe(modelDutyBuilders.factFinding(office.today))
   yield workDayAfter(office.today, dice.pick([4, 8]))
   await takeDocketStep(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
   await takeDocketStep(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
   record.finishedOn = office.today
   factFinding.doneOn = office.today
   model.matters.delete(docket)
-  const report = model.owe(modelDuties.reportUp(office.today))
+  const report = model.owe(modelDutyBuilders.reportUp(office.today))
   yield workDayAfter(office.today, dice.pick([1, 2, 4]))
   await takeDocketStep(office, docket, 'reported-up', {to: 'ministry-subcommittee'})
   report.doneOn = office.today

@@ -1,9 +1,9 @@
 // The agencies assess their internal control, and the province merges, reviews, signs and sends its report.
 import assert from 'node:assert/strict'
 import {controlComponentsInput, controlRowInput} from '../../support/control/control.ts'
-import type {Dice} from '../dice.ts'
-import {readLiveTables} from '../live-tables.ts'
-import {controlDuties, countWeaknesses, type Weakness} from '../model/control.ts'
+import type {StoryRandom} from '../dice.ts'
+import {readYearlyReportTables} from '../live-tables.ts'
+import {countWeaknesses, internalControlDutyBuilders, type Weakness} from '../model/control.ts'
 import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Agency} from '../model/records.ts'
 import {type Link, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
@@ -27,7 +27,7 @@ const improvementFields = (risk: string, year: number) => ({
  * Copies the rows of an agency's previous internal control assessment into the new assessment. Reports progress on each
  * unresolved weakness, and removes weaknesses that were resolved in earlier years.
  */
-async function followUp(office: Office, dice: Dice, {agency, href, year}: Assessment, weaknesses: Weakness[]) {
+async function followUp(office: Office, dice: StoryRandom, {agency, href, year}: Assessment, weaknesses: Weakness[]) {
   const head = office.model.headOf(agency)
   const open = weaknesses.filter((each) => office.model.successorOf(each.agency) === agency && !each.resolvedIn)
   if (open.length === 0) return
@@ -49,7 +49,7 @@ async function followUp(office: Office, dice: Dice, {agency, href, year}: Assess
   for (const form of rows.values()) await office.fill(head, `${form}/removal`)
 }
 
-async function assess(office: Office, dice: Dice, assessment: Assessment, weaknesses: Weakness[]) {
+async function assess(office: Office, dice: StoryRandom, assessment: Assessment, weaknesses: Weakness[]) {
   const {agency, href, year} = assessment
   const head = office.model.headOf(agency)
   await followUp(office, dice, assessment, weaknesses)
@@ -59,14 +59,14 @@ async function assess(office: Office, dice: Dice, assessment: Assessment, weakne
   weaknesses.push({risk, agency, foundIn: year})
 }
 
-async function submit(office: Office, dice: Dice, {agency, href}: Assessment) {
+async function submit(office: Office, dice: StoryRandom, {agency, href}: Assessment) {
   const head = office.model.headOf(agency)
   if (dice.chance(0.3) || office.worksOnPaper) await office.recordPaper('secretary', `${href}/from-paper`, head)
   else await office.fill(head, `${href}/submission`)
   office.model.matters.delete(href)
 }
 
-async function* collect(office: Office, dice: Dice, year: number, weaknesses: Weakness[]) {
+async function* collect(office: Office, dice: StoryRandom, year: number, weaknesses: Weakness[]) {
   const {model, unitIds} = office
   const agencies: Agency[] = model.isMerged ? ['treasury'] : ['treasury', 'energy']
   const report = await office.post('secretary', '/duties/control/reports/new', {
@@ -101,9 +101,9 @@ async function* collect(office: Office, dice: Dice, year: number, weaknesses: We
   return {report, called, sent}
 }
 
-async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesses: Weakness[]): StorySteps {
+async function* reportOnYear(office: Office, dice: StoryRandom, year: number, weaknesses: Weakness[]): StorySteps {
   const {model} = office
-  const duty = model.owe(controlDuties.report(year))
+  const duty = model.owe(internalControlDutyBuilders.report(year))
   yield dayInFiscalYear(year + 1, '10-20')
   const {report, called, sent} = yield* collect(office, dice, year, weaknesses)
   const reported = weaknesses.filter((each) => sent.some(({agency}) => agency === model.successorOf(each.agency)))
@@ -133,7 +133,7 @@ async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesse
   const counts = [called.length, sent.length, ...Object.values(countWeaknesses(reported, year))]
   const expected = [...counts.map(String), ...[reviewedOn, signedOn, office.today].map(formatPrintedDay)]
   office.figures.set(`control report of ${year}`, {
-    read: async () => (await readLiveTables(office, 'control-report', year)).flat().map(([, value]) => value),
+    read: async () => (await readYearlyReportTables(office, 'control-report', year)).flat().map(([, value]) => value),
     expected: () => expected,
   })
   office.note('control report')

@@ -2,12 +2,12 @@
 // year's nomination list, and recording the awards that the Royal Gazette announces after 30 September.
 import assert from 'node:assert/strict'
 import {decorationNames} from '#modules/personnel'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import {calculateDecorationClass, type DecorationGrants, modelDecorationClasses} from '../model/development.ts'
 import type {Person} from '../model/records.ts'
-import {buildCsvUpload, type Fields, firstDay, type Office, type Story, type StorySteps} from '../office.ts'
-import {approveDocument} from './development.ts'
+import {buildCsvUpload, type Fields, type Office, type Story, type StorySteps, simulationStartDay} from '../office.ts'
+import {approveDevelopmentDocument} from './development.ts'
 
 type Row = {id: string; cells: {text: string}[]}
 
@@ -26,18 +26,25 @@ async function readClasses(office: Office, year: number, view: string, people: P
   )
 }
 
-async function* playYear(office: Office, dice: Dice, year: number, files: Map<Person, DecorationGrants>): StorySteps {
+async function* playYear(
+  office: Office,
+  dice: StoryRandom,
+  year: number,
+  files: Map<Person, DecorationGrants>,
+): StorySteps {
   const people = [...files.keys()]
   const advance = (view: string, ticked: Person[], fields: Fields = {}) =>
     office.post('officer', listPath(year, view), {ids: ticked.map(rowId), ...fields})
   yield dayInFiscalYear(year, '02-20')
-  const reached = [...files].map(([person, grants]) => calculateDecorationClass(person, grants, year, firstDay))
+  const reached = [...files].map(([person, grants]) =>
+    calculateDecorationClass(person, grants, year, simulationStartDay),
+  )
   assert.deepEqual(await readClasses(office, year, 'reach', people), reached)
   const proposed = new Map(people.flatMap((person, at) => (reached[at] ? [[person, reached[at]] as const] : [])))
   if (proposed.size === 0) return
   const listed = [...proposed.keys()]
   const approve = (edition: number) =>
-    approveDocument(office, 'decoration-list', year, edition, [
+    approveDevelopmentDocument(office, 'decoration-list', year, edition, [
       `จำนวน ${listed.length} ราย`,
       ...listed.map(({name}) => name),
       ...proposed.values(),

@@ -1,7 +1,7 @@
 // Simulates a year of staff development: the office's approved plan, individual plans, two courses and the yearly
 // report. The report's figures are checked again in later years.
 import {idFromPath} from '../../support/audit/audit-plans.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {calculateDevelopmentReport, countAppraisedForPlan, type DevelopmentYear} from '../model/development.ts'
 import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
@@ -12,7 +12,13 @@ const title = 'การวิเคราะห์ข้อมูล'
 type Course = {href: string; hours: number}
 
 /** Has a year's plan or list approved. `edition` counts from 1, and `says` is what the signed document must contain. */
-export async function approveDocument(office: Office, matter: string, year: number, edition: number, says: string[]) {
+export async function approveDevelopmentDocument(
+  office: Office,
+  matter: string,
+  year: number,
+  edition: number,
+  says: string[],
+) {
   const document = await office.post('hr', `${root}/documents/new?matter=${matter}&year=${year}`)
   await office.sign('governor', await office.propose('hr', document, edition > 1 ? {note: 'ข้อมูลเปลี่ยนแปลง'} : {}))
   const signature = [office.model.holder('governor').name, formatPrintedDay(office.today)]
@@ -20,7 +26,7 @@ export async function approveDocument(office: Office, matter: string, year: numb
   office.note(`${edition > 1 ? 'amended' : 'approved'} ${matter}`)
 }
 
-async function planCourse(office: Office, dice: Dice, startsOn: Day): Promise<Course> {
+async function planCourse(office: Office, dice: StoryRandom, startsOn: Day): Promise<Course> {
   const hours = dice.pick([18, 30, 42])
   const days = {startsOn: formatTypedDay(startsOn), endsOn: formatTypedDay(workDayAfter(startsOn))}
   const fields = {title, ...days, hours: String(hours), places: '5', budget: '20000'}
@@ -33,7 +39,7 @@ async function planCourse(office: Office, dice: Dice, startsOn: Day): Promise<Co
  */
 async function* holdCourse(
   office: Office,
-  dice: Dice,
+  dice: StoryRandom,
   events: DevelopmentYear,
   {href, hours}: Course,
   resultsOn: Day,
@@ -65,7 +71,7 @@ async function* holdCourse(
   office.note('corrected course result')
 }
 
-async function beginPlan(office: Office, dice: Dice, events: DevelopmentYear, post: 'accountant' | 'engineer') {
+async function beginPlan(office: Office, dice: StoryRandom, events: DevelopmentYear, post: 'accountant' | 'engineer') {
   const {year} = events
   const person = office.model.holder(post)
   const href = await office.post('officer', `${root}/plans/new?year=${year}`, {names: person.name})
@@ -108,7 +114,7 @@ export const developmentStory: Story = async function* (office, dice, year) {
   const events: DevelopmentYear = {year, courses: [], plans: []}
   async function approveBudget(baht: number, edition: number) {
     await office.fill('hr', `${root}/edit?year=${year}`, {aims: 'พัฒนาสมรรถนะที่ยังขาด', budget: String(baht)})
-    await approveDocument(office, 'development-plan', year, edition, [
+    await approveDevelopmentDocument(office, 'development-plan', year, edition, [
       title,
       `งบประมาณของปี ${baht.toLocaleString('en')}`,
     ])

@@ -3,25 +3,25 @@
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {newOfficialInput} from '../../support/personnel/official-form.ts'
-import {roundsPath} from '../../support/salary/salary.ts'
-import type {Dice} from '../dice.ts'
+import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
+import type {StoryRandom} from '../dice.ts'
 import {addDays, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import {
-  contractEnd,
+  buildWageIncreaseDuty,
+  calculateEmployeeVacation,
   currentWage,
-  employeeVacation,
+  findContractEndDate,
   isEmployedOn,
   maxWages,
-  wageIncreaseDuty,
 } from '../model/employees.ts'
-import {leaveInYear} from '../model/law.ts'
+import {countLeaveDaysInYear} from '../model/law.ts'
 import type {Agency, Employee} from '../model/records.ts'
 import {
   buildCsvUpload,
+  extractComparableText,
   firstYear,
   type Link,
   type Office,
-  plainText,
   type Story,
   type StorySteps,
   workDayAfter,
@@ -37,7 +37,7 @@ const surname = 'ดอนตาล'
 
 async function setUp(office: Office) {
   const maxima = Object.entries(maxWages).map(([group, baht]) => [`maximum-${group}`, String(baht)])
-  for (const {href} of await office.items('hr', `${roundsPath}/tables`))
+  for (const {href} of await office.items('hr', `${salaryRoundsTestPath}/tables`))
     await office.fill('hr', href, Object.fromEntries(maxima))
   office.figures.set('contracts and wages of government employees', {
     async read() {
@@ -53,14 +53,14 @@ async function setUp(office: Office) {
     expected: () =>
       office.model.employees
         .filter((each) => isEmployedOn(each, office.today))
-        .map((each) => `นาย${each.name} until ${contractEnd(each, office.today)}: ${currentWage(each)}`)
+        .map((each) => `นาย${each.name} until ${findContractEndDate(each, office.today)}: ${currentWage(each)}`)
         .sort(),
     isRunning: true,
   })
 }
 
 /** Hires a government employee. The energy agency's employee starts near the maximum wage of the pay group. */
-async function hire(office: Office, dice: Dice, agency: Agency, year: number): Promise<Employee> {
+async function hire(office: Office, dice: StoryRandom, agency: Agency, year: number): Promise<Employee> {
   const {model} = office
   const firstName = firstNames[model.employees.length] ?? ''
   const enteredOn = dayInFiscalYear(year, dice.pick(['10-01', '10-01', '10-02']))
@@ -111,8 +111,8 @@ async function findAppraisalRound(office: Office, year: number): Promise<string>
   return (await office.read('hr', list)).items.find(({name}: Link) => name.startsWith(staffKind)).href
 }
 
-async function takeLeave(office: Office, dice: Dice, employee: Employee, year: number) {
-  const days = dice.between(1, employeeVacation(employee, year).left)
+async function takeLeave(office: Office, dice: StoryRandom, employee: Employee, year: number) {
+  const days = dice.between(1, calculateEmployeeVacation(employee, year).left)
   await recordLeave(office, employee, {kind: 'vacation', ...workingDayPeriod(dayInFiscalYear(year, '06-05'), days)})
   const kind = dice.pick(['sick', 'personal'])
   await recordLeave(office, employee, {kind, ...workingDayPeriod(dayInFiscalYear(year, '07-01'), dice.between(1, 10))})
@@ -126,16 +126,19 @@ async function takeLeave(office: Office, dice: Dice, employee: Employee, year: n
       const figures = rows.find(({id}) => id === employee.officialId)?.figures ?? {}
       return {carried: figures.carried, left: figures.left, [kind]: figures[kind]}
     },
-    expected: () => ({...employeeVacation(employee, year), [kind]: leaveInYear(employee, kind, year)}),
+    expected: () => ({
+      ...calculateEmployeeVacation(employee, year),
+      [kind]: countLeaveDaysInYear(employee, kind, year),
+    }),
   })
 }
 
 /**
  * Renews or ends an expiring contract. The treasury always renews, so that every wage round has at least one employee.
  */
-async function renewOrEnd(office: Office, dice: Dice, employee: Employee, year: number) {
+async function renewOrEnd(office: Office, dice: StoryRandom, employee: Employee, year: number) {
   const from = dayInFiscalYear(year + 1, '10-01')
-  if (contractEnd(employee, from) !== addDays(from, -1)) return
+  if (findContractEndDate(employee, from) !== addDays(from, -1)) return
   if (employee.agency === 'energy' && dice.chance(0.5)) {
     await recordOrder(office, employee, 'end-contract', from)
     employee.leftOn = from
@@ -154,7 +157,7 @@ async function fileOrders(office: Office, orders: Link[], raised: Employee[]) {
   const named = new Set<Employee>()
   for (const {href} of orders) {
     const text = await office.text('hr', `${href}/print`)
-    const inOrder = raised.filter(({name}) => text.includes(plainText(name)))
+    const inOrder = raised.filter(({name}) => text.includes(extractComparableText(name)))
     for (const employee of inOrder) named.add(employee)
     const wages = inOrder.map((employee) => currentWage(employee).toLocaleString('en'))
     await office.file('hr', `${href}/print`, ['ค่าตอบแทน', office.model.holder('governor').name, ...wages])
@@ -162,12 +165,12 @@ async function fileOrders(office: Office, orders: Link[], raised: Employee[]) {
   assert.equal(named.size, raised.length, 'an employee is in no order of the round')
 }
 
-async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: number): StorySteps {
+async function* raiseWages(office: Office, dice: StoryRandom, staff: Employee[], year: number): StorySteps {
   const {model} = office
   const from = dayInFiscalYear(year + 1, '10-01')
-  const round = await office.fill('hr', `${roundsPath}/new`, {round: `${from}-employees`})
-  const duty = model.owe(wageIncreaseDuty(from))
-  model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
+  const round = await office.fill('hr', `${salaryRoundsTestPath}/new`, {round: `${from}-employees`})
+  const duty = model.owe(buildWageIncreaseDuty(from))
+  model.matters.set(round, {title: '', list: salaryRoundsTestPath, owners: () => ['hr']})
   const scores = staff.map((employee) => ({employee, first: dice.between(60, 99), second: dice.between(60, 99)}))
   const rows = scores.map(({employee, first, second}) => `${employee.name},${first},${second}`)
   await office.post(

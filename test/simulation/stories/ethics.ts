@@ -1,7 +1,7 @@
 // A year of ethics: a signed plan, activities that are held, cancelled or forgotten, and the report after 30 September.
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
-import {ethicsReportDuty, expectedEthicsReport, type ModelEthicsActivity} from '../model/ethics.ts'
+import {buildEthicsReportDuty, expectedEthicsReport, type ModelEthicsActivity} from '../model/ethics.ts'
 import {firstYear, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 /**
@@ -23,7 +23,7 @@ async function* approve(office: Office, document: string, says: string[]): Story
   await office.file('hr', document, [...says, office.model.holder('governor').name, formatPrintedDay(office.today)])
 }
 
-async function* followPlan(office: Office, dice: Dice, {year, page, forms, activities}: Year): StorySteps {
+async function* followPlan(office: Office, dice: StoryRandom, {year, page, forms, activities}: Year): StorySteps {
   for (const {date, ...fields} of programme)
     await office.post('officer', `${forms}/planned`, {
       ...fields,
@@ -73,7 +73,7 @@ async function readReport(office: Office, forms: string) {
  */
 export const ethicsStory: Story = async function* (office, dice, dueYear) {
   const year = dueYear - 1
-  const duty = office.model.owe(ethicsReportDuty(year))
+  const duty = office.model.owe(buildEthicsReportDuty(year))
   yield dayInFiscalYear(year, '11-10')
   const page = await office.post('hr', '/duties/years/new', {kind: 'ethics', fiscalYear: String(year), copy: 'yes'})
   const forms = page.replace('/years', '/ethics/years')

@@ -1,11 +1,11 @@
 // The first day: from an empty database to an office with units, people and roles.
 import {findOpenAccountId, firstRunCode} from '#services/accounts'
 import {yasothonSetupInput} from '../../support/new-office.ts'
-import {roundsPath} from '../../support/salary/salary.ts'
-import type {Dice} from '../dice.ts'
+import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
+import type {StoryRandom} from '../dice.ts'
 import {type Post, posts, type Unit, units} from '../model/records.ts'
-import {buildCsvUpload, firstDay, type Office} from '../office.ts'
-import {addAccount, addPersonnelFile, confirmRoles, grantRole, newPerson} from './staff.ts'
+import {buildCsvUpload, type Office, simulationStartDay} from '../office.ts'
+import {addAccount, addPersonnelFile, confirmRoles, createSimulatedPerson, grantRole} from './staff.ts'
 
 const unitTable = [
   'name,abbreviation,parent,reports_to,ministry,kind',
@@ -30,21 +30,21 @@ async function setUp(office: Office) {
     office.unitIds[unit as Unit] = rows.find((row) => row.name === name)?.id ?? ''
 }
 
-export async function setUpSimulatedOffice(office: Office, dice: Dice): Promise<void> {
+export async function setUpSimulatedOffice(office: Office, dice: StoryRandom): Promise<void> {
   const {model} = office
   await setUp(office)
   for (const post of Object.keys(posts) as Post[]) {
-    const person = newPerson(office, dice, post)
+    const person = createSimulatedPerson(office, dice, post)
     person.stays.push({from: person.enteredOn})
     model.holders.set(post, person)
     await addAccount(office, person)
-    await grantRole(office, person, firstDay)
+    await grantRole(office, person, simulationStartDay)
     // Once the head of HR has signed in, new privileged roles need confirmation by a second person.
     if (post === 'chiefAuditor') await office.client('hr')
   }
   const observer = {...model.holder('auditor'), name: 'สังเกต ห่างไกล'}
   await addAccount(office, observer)
-  for (const post of ['auditor', 'officer'] as const) await grantRole(office, {...observer, post}, firstDay)
+  for (const post of ['auditor', 'officer'] as const) await grantRole(office, {...observer, post}, simulationStartDay)
   office.accountIds.observer = observer.accountId
   await confirmRoles(office, 'hr')
   for (const person of model.people) {
@@ -52,7 +52,10 @@ export async function setUpSimulatedOffice(office: Office, dice: Dice): Promise<
     await addPersonnelFile(office, person, person.post === 'chief' ? {birthDate: '5/3/2510'} : {})
     await office.post('admin', `/accounts/${person.accountId}/person`, {officialId: person.officialId})
   }
-  await office.fill('hr', `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน ก.พ.'})
+  await office.fill('hr', `${salaryRoundsTestPath}/tables/new`, {
+    validFrom: '1/10/2560',
+    source: 'ตารางของสำนักงาน ก.พ.',
+  })
   await office.program.night()
   const file = `/personnel/officials/${model.holder('accountant').officialId}`
   for (const post of ['hr', 'governor', 'chief', 'treasuryHead'] as const) model.pagesOfPost.push({post, href: file})

@@ -2,7 +2,7 @@
 // None may be lost.
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import type {Recommendation} from '../model/quality.ts'
 import {type Fields, firstYear, type Office, type StorySteps, workDayAfter} from '../office.ts'
@@ -16,7 +16,7 @@ const recommendationTexts = ({today}: Office, isExternal: boolean) =>
   )
 
 /** Builds the form fields for an assessment's two recommendations. All recommendations refer to the same practice. */
-export const recommendationFields = (office: Office, isExternal: boolean): Fields =>
+export const buildRecommendationFields = (office: Office, isExternal: boolean): Fields =>
   Object.fromEntries(
     recommendationTexts(office, isExternal).flatMap((text, index) => [
       [`recommendation-${index + 1}`, text],
@@ -76,7 +76,7 @@ function registerFigures(office: Office) {
     })
 }
 
-export async function* followUpImprovements(office: Office, dice: Dice): StorySteps {
+export async function* followUpImprovements(office: Office, dice: StoryRandom): StorySteps {
   registerFigures(office)
   for (let year = firstYear; ; year++) {
     yield dayInFiscalYear(year, '03-01')

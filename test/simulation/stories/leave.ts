@@ -1,5 +1,5 @@
 // Simulates leave that is requested on screen, or recorded late from paper and sometimes mistyped.
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {
   addDays,
   addMonths,
@@ -10,7 +10,7 @@ import {
   formatTypedDay,
   workingDays,
 } from '../model/days.ts'
-import {leaveInYear, vacationLeft} from '../model/law.ts'
+import {countLeaveDaysInYear, vacationLeft} from '../model/law.ts'
 import {isServingOn, type Leave, type Person} from '../model/records.ts'
 import {firstYear, listOptionValues, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {recordCarriedVacation} from './staff.ts'
@@ -52,11 +52,16 @@ function registerLeaveDays(office: Office, person: Person, kind: Leave['kind'], 
       )
       return rows.find(({id}) => id === person.officialId)?.figures[kind] ?? 0
     },
-    expected: () => leaveInYear(person, kind, year),
+    expected: () => countLeaveDaysInYear(person, kind, year),
   })
 }
 
-async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' | 'auditor', first: Day): StorySteps {
+async function* ask(
+  office: Office,
+  dice: StoryRandom,
+  post: 'accountant' | 'engineer' | 'auditor',
+  first: Day,
+): StorySteps {
   const {model} = office
   const person = model.holder(post)
   const count = dice.between(2, 5)

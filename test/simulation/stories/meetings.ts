@@ -3,7 +3,7 @@
 import {formatDay} from '#thai'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
 import {firstYear, type Link, type Office, type StorySteps, workDayAfter} from '../office.ts'
@@ -103,7 +103,7 @@ async function* recordMeeting(office: Office, committee: Committee): StorySteps<
   return agenda.flatMap(({items}: {items: Link[]}) => items)[0].href
 }
 
-async function* followUp(office: Office, dice: Dice, item: string): StorySteps {
+async function* followUp(office: Office, dice: StoryRandom, item: string): StorySteps {
   const {model} = office
   const agency = model.successorOf(dice.pick(['treasury', 'energy']))
   const {name} = await office.db
@@ -139,7 +139,7 @@ async function* followUp(office: Office, dice: Dice, item: string): StorySteps {
  * Simulates the committee's meetings. One story spans all years, because each meeting confirms the previous meeting's
  * minutes.
  */
-export async function* meetingsStory(office: Office, dice: Dice): StorySteps {
+export async function* meetingsStory(office: Office, dice: StoryRandom): StorySteps {
   const committee = await establish(office)
   await fillSeats(office, committee)
   for (let day = dayInFiscalYear(firstYear, '10-10'); ; day = addMonths(day, 6)) {

@@ -4,23 +4,23 @@ import assert from 'node:assert/strict'
 import {scan} from '../../support/audit/audit-paper.ts'
 import {complaintInput} from '../../support/integrity/complaints.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {
+  buildGiftPolicyDuty,
+  buildPublicDisclosureDuty,
   countPublicComplaints,
   countRetirements,
   countStaffTransfers,
-  disclosureDuty,
-  giftPolicyDuty,
 } from '../model/openness.ts'
 import {
   buildCsvUpload,
-  firstDay,
   firstYear,
   type Link,
   listOptionValues,
   type Office,
   type Story,
+  simulationStartDay,
   workDayAfter,
 } from '../office.ts'
 import {takeDocketStep} from './complaint.ts'
@@ -59,7 +59,7 @@ async function declarePolicy(office: Office, year: number) {
  * Imports a year's list of required disclosures with changed titles and shifted numbering. Some items therefore get a
  * code that belonged to a neighbouring item the year before.
  */
-async function importList(office: Office, dice: Dice, yearPath: string, year: number): Promise<Items> {
+async function importList(office: Office, dice: StoryRandom, yearPath: string, year: number): Promise<Items> {
   const firstNumber = dice.between(11, 14)
   const rows = Object.values(wordings).map(
     (titles, index) => `O${firstNumber + index},${dice.pick(titles)} ประจำปี ${year}`,
@@ -147,19 +147,22 @@ export const disclosureStory: Story = async function* (office, dice, year) {
   const {model} = office
   if (year === firstYear) {
     // The office is founded in the last month of 2569, and declares no policy for that year.
-    model.owe(giftPolicyDuty(year - 1))
+    model.owe(buildGiftPolicyDuty(year - 1))
     for (const records of ['complaints', 'gifts', 'personnel'])
-      await office.fill('admin', `/settings/records.${records}`, {value: formatTypedDay(firstDay), reason: 'เริ่มใช้ระบบ'})
+      await office.fill('admin', `/settings/records.${records}`, {
+        value: formatTypedDay(simulationStartDay),
+        reason: 'เริ่มใช้ระบบ',
+      })
   }
   yield dayInFiscalYear(year, dice.pick(['10-20', '11-20', '12-20']))
-  const giftDuty = model.owe(giftPolicyDuty(year))
+  const giftDuty = model.owe(buildGiftPolicyDuty(year))
   const declaration = [formatPrintedDay(office.today), model.holder('governor').name]
   await declarePolicy(office, year)
 
   yield dayInFiscalYear(year, '01-10')
   const yearPath = await office.fill('hr', '/duties/years/new', {kind: 'openness', fiscalYear: String(year)})
   const items = await importList(office, dice, yearPath, year)
-  const listDuty = model.owe(disclosureDuty(dayInFiscalYear(year, dice.pick(['04-30', '05-31']))))
+  const listDuty = model.owe(buildPublicDisclosureDuty(dayInFiscalYear(year, dice.pick(['04-30', '05-31']))))
   await office.fill('hr', `${yearPath}/calendar`, {'publish-until': formatTypedDay(listDuty.dueOn)})
   model.matters.set(yearPath, {title: '', list: `/duties?year=${year}`, owners: () => ['hr']})
 

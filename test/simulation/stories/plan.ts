@@ -5,9 +5,9 @@ import assert from 'node:assert/strict'
 import {idFromPath, planItemInput} from '../../support/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
 import {acceptScheduleInput} from '../../support/audit/schedule.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
-import {modelDuties} from '../model/law.ts'
+import {modelDutyBuilders} from '../model/law.ts'
 import {isServingOn, posts} from '../model/records.ts'
 import {type Fields, firstYear, type Office, type Story} from '../office.ts'
 
@@ -55,7 +55,7 @@ export async function listUnstartedAudits({db, model}: Office) {
   return rows.filter(({id}) => !model.auditsBegun.has(id))
 }
 
-async function draftPlan(office: Office, dice: Dice, year: string): Promise<Draft> {
+async function draftPlan(office: Office, dice: StoryRandom, year: string): Promise<Draft> {
   const droppedItems = []
   const carryOver = `/audit/plans/carry-over?year=${year}`
   const fields: Fields = {reason: 'ผู้ตรวจสอบไม่พอ'}
@@ -127,7 +127,7 @@ async function readItemKeys({db}: Office, path: string): Promise<string[]> {
 
 export const auditPlanStory: Story = async function* (office, dice, year) {
   const {model} = office
-  const duty = model.owe(modelDuties.plan(year))
+  const duty = model.owe(modelDutyBuilders.plan(year))
   yield dayInFiscalYear(year - 1, '09-10')
   const {path, droppedItems} = await (year === firstYear
     ? typePlan(office, String(year))
@@ -172,7 +172,7 @@ export const auditPlanStory: Story = async function* (office, dice, year) {
 /** Simulates the annual audit report on the previous fiscal year. */
 export const annualReportStory: Story = async function* (office, dice, year) {
   const {model} = office
-  const duty = model.owe(modelDuties.annualReport(year - 1))
+  const duty = model.owe(modelDutyBuilders.annualReport(year - 1))
   yield dayInFiscalYear(year, dice.chance(0.25) ? '01-10' : '11-20')
   const begun = (await office.items('chiefAuditor', '/audit/annual-reports')).find(({name}) =>
     name.includes(String(year - 1)),

@@ -1,12 +1,12 @@
 // The PMQA self-assessment: answered in September, submitted in the new fiscal year, and scored weeks afterwards.
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear} from '../model/days.ts'
 import {
+  buildPmqaSubmissionDuty,
   expectedPmqaOutcomes,
   expectedPmqaScore,
   type ModelPmqaAnswer,
   type ModelPmqaAssessment,
-  pmqaSubmissionDuty,
 } from '../model/pmqa.ts'
 import {
   buildCsvUpload,
@@ -27,7 +27,7 @@ const list = [
 ]
 const texts = {approach: 'กำหนดแนวทางร่วมกัน', deployment: 'ใช้ทุกหน่วยงาน', outcome: 'ได้ตามเป้าหมาย'}
 
-async function answerItems(office: Office, dice: Dice, path: string): Promise<ModelPmqaAnswer[]> {
+async function answerItems(office: Office, dice: StoryRandom, path: string): Promise<ModelPmqaAnswer[]> {
   const answers: ModelPmqaAnswer[] = []
   for (const {name, href} of (await office.read('officer', path)).sections.main[0].model.items) {
     await office.post('officer', `${href}/link`, {
@@ -66,7 +66,7 @@ async function readOutcomes({db}: Office, path: string) {
 export const pmqaStory: Story = async function* (office, dice, dueYear) {
   const {model} = office
   const year = dueYear - 1
-  const duty = model.owe(pmqaSubmissionDuty(year))
+  const duty = model.owe(buildPmqaSubmissionDuty(year))
   yield dayInFiscalYear(year, '09-10')
   const path = await office.post('hr', '/duties/years/new', {kind: 'pmqa', fiscalYear: String(year), copy: 'yes'})
   if (dueYear === firstYear)

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Day} from '../model/days.ts'
-import {changesListedPost, postChangeDuty} from '../model/openness.ts'
+import {affectsAssetDeclaringPost, buildPostChangeNoticeDuty} from '../model/openness.ts'
 import type {Duty, Order} from '../model/records.ts'
 import {type Office, type Story, workDayAfter} from '../office.ts'
 
@@ -18,10 +18,10 @@ export const postChangesStory: Story = async function* (office, dice) {
   const notices = new Map<Order, {href: string; duty: Duty; sendOn: Day}>()
   while (true) {
     yield workDayAfter(office.today)
-    for (const order of model.orders.filter((each) => changesListedPost(each) && !notices.has(each))) {
+    for (const order of model.orders.filter((each) => affectsAssetDeclaringPost(each) && !notices.has(each))) {
       const href = await findPostChange(office, order)
       const sendOn = workDayAfter(office.today, dice.between(1, 4))
-      notices.set(order, {href, duty: model.owe(postChangeDuty(order)), sendOn})
+      notices.set(order, {href, duty: model.owe(buildPostChangeNoticeDuty(order)), sendOn})
       model.matters.set(href, {title: order.person.name, list: '/integrity/interests', owners: () => ['hr']})
     }
     for (const [{kind, effectiveOn}, {href, duty, sendOn}] of notices) {

@@ -1,13 +1,13 @@
 // The privacy officer keeps the record of processing, answers requests, reports a breach and places a legal hold.
-import type {Dice} from '../dice.ts'
-import {readLiveTables} from '../live-tables.ts'
+import type {StoryRandom} from '../dice.ts'
+import {readYearlyReportTables} from '../live-tables.ts'
 import {addDays, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {
-  breachNoticeDuty,
+  buildDataBreachNoticeDuty,
+  buildDataRequestAnswerDuty,
   countBreaches,
-  countRequests,
+  countDataRequestsByKind,
   type DataRequest,
-  dataRequestDuty,
   type ModelDataBreach,
   requestKinds,
 } from '../model/privacy.ts'
@@ -32,7 +32,7 @@ async function recordActivity(office: Office, year: number) {
   office.expectText(`processing of ${year}`, 'secretary', `${privacyPath}/activities/print`, Object.values(activity))
 }
 
-async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[]): StorySteps {
+async function* answerRequest(office: Office, dice: StoryRandom, requests: DataRequest[]): StorySteps {
   const {model} = office
   const receivedOn = addDays(office.today, -dice.between(0, 3))
   const request: DataRequest = {kind: dice.pick(requestKinds), receivedOn, state: 'waiting'}
@@ -48,7 +48,7 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
     receivedOn: formatTypedDay(receivedOn),
   })
   requests.push(request)
-  const duty = model.owe(dataRequestDuty(request))
+  const duty = model.owe(buildDataRequestAnswerDuty(request))
   model.matters.set(href, {title: applicant, list: `${privacyPath}/requests`, owners: () => ['secretary']})
 
   yield workDayAfter(office.today, dice.pick([2, 2, 3, 5]))
@@ -58,7 +58,7 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
       receivedOn: formatTypedDay(request.receivedOn),
       reason: 'พิมพ์วันที่ผิด',
     })
-    duty.dueOn = dataRequestDuty(request).dueOn
+    duty.dueOn = buildDataRequestAnswerDuty(request).dueOn
     office.note('corrected data request')
   }
   request.state = dice.pick(['granted', 'refused'])
@@ -80,7 +80,7 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
 }
 
 /** Records a data breach that was discovered at 07:00 some days ago, and whose notifications were sent early today. */
-async function reportBreach(office: Office, dice: Dice): Promise<ModelDataBreach> {
+async function reportBreach(office: Office, dice: StoryRandom): Promise<ModelDataBreach> {
   const days = dice.pick([1, 3, 3, 8, 16])
   const hour = dice.between(7, 8)
   const breach: ModelDataBreach = {
@@ -125,7 +125,7 @@ async function reportBreach(office: Office, dice: Dice): Promise<ModelDataBreach
       letterDate(office.today),
     ])
   }
-  office.model.owe(breachNoticeDuty(breach))
+  office.model.owe(buildDataBreachNoticeDuty(breach))
   return breach
 }
 
@@ -136,10 +136,10 @@ export const privacyStory: Story = async function* (office, dice, year) {
   await recordActivity(office, year)
   const report = {
     async read() {
-      const [byKind = [], ofBreaches = []] = await readLiveTables(office, 'privacy-report', year)
+      const [byKind = [], ofBreaches = []] = await readYearlyReportTables(office, 'privacy-report', year)
       return [...byKind.map((cells) => cells.slice(1)), ...ofBreaches].map((cells) => cells.map(Number))
     },
-    expected: () => [...countRequests(requests, office.today), Object.values(countBreaches(breaches))],
+    expected: () => [...countDataRequestsByKind(requests, office.today), Object.values(countBreaches(breaches))],
     isRunning: true,
   }
   office.figures.set(`privacy report of ${year}`, report)

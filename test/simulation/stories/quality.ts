@@ -4,10 +4,10 @@ import {scan} from '../../support/audit/audit-paper.ts'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {trackYearlyDuty} from '../model/audit-unit.ts'
 import {addMonths, type Day, dayInFiscalYear, fiscalYearOf, formatPrintedDay, formatTypedDay} from '../model/days.ts'
-import {calculateQualityPercent, externalAssessmentDuty, improvementPlanDuty} from '../model/quality.ts'
+import {buildExternalAssessmentDuty, buildImprovementPlanDuty, calculateQualityPercent} from '../model/quality.ts'
 import type {Person} from '../model/records.ts'
 import {
   type Fields,
@@ -18,12 +18,12 @@ import {
   type StorySteps,
   workDayAfter,
 } from '../office.ts'
-import {pickYearlyDay} from './audit-unit.ts'
+import {pickYearlyDutyDate} from './audit-unit.ts'
 import {
+  buildRecommendationFields,
   followUpImprovements,
   markDuplicateRecommendation,
   planImprovement,
-  recommendationFields,
   trackRecommendations,
 } from './improvements.ts'
 import {addAccount} from './staff.ts'
@@ -42,7 +42,7 @@ type Assessment = {path: string; phrases: string[]; scorers?: Person[]}
 type RecordReport = ReturnType<typeof trackYearlyDuty>
 
 /** Scores all practices in one form, and returns the percentage that the model expects. */
-async function scorePractices(office: Office, dice: Dice, who: StoryActor, path: string): Promise<string> {
+async function scorePractices(office: Office, dice: StoryRandom, who: StoryActor, path: string): Promise<string> {
   const highestScore = office.model.quality.usesGlobalStandards ? 3 : 5
   const fields: Fields = {}
   const scores = []
@@ -61,7 +61,7 @@ const conclude = (office: Office, who: StoryActor, path: string, isExternal: boo
     verdict,
     summary,
     completedOn: office.typedToday,
-    ...recommendationFields(office, isExternal),
+    ...buildRecommendationFields(office, isExternal),
   })
 
 async function* reportToGovernor(
@@ -93,7 +93,7 @@ async function* reportToGovernor(
   )
 }
 
-async function* assessYearly(office: Office, dice: Dice, recordReport: RecordReport): StorySteps {
+async function* assessYearly(office: Office, dice: StoryRandom, recordReport: RecordReport): StorySteps {
   const recordAssessment = trackYearlyDuty(office.model, 'internal-auditors/internal-assessment-yearly')
   for (let year = firstYear - 1; ; year++) {
     const isFounding = year < firstYear
@@ -102,7 +102,7 @@ async function* assessYearly(office: Office, dice: Dice, recordReport: RecordRep
     const percent = await scorePractices(office, dice, 'auditor', path)
     const scorers = [office.model.holder('auditor')]
     office.model.matters.set(path, {title: String(year), list: assessments, owners: () => ['chiefAuditor']})
-    if (!isFounding) yield pickYearlyDay(dice, year)
+    if (!isFounding) yield pickYearlyDutyDate(dice, year)
     const [oldest] = office.model.quality.listOpenOn(office.today)
     await conclude(office, 'chiefAuditor', path, false)
     recordAssessment(year, office.today)
@@ -145,14 +145,19 @@ async function* receiveReport(office: Office, completedOn: Day): StorySteps<Asse
   const statedScore = '3.45 จาก 4'
   const path = await recordReceivedReport(office, addMonths(completedOn, -2), {
     statedScore,
-    ...recommendationFields(office, true),
+    ...buildRecommendationFields(office, true),
   })
   await office.fill('chiefAuditor', `${path}/dates`, {completedOn: office.typedToday, reason: 'พิมพ์เดือนผิด'})
   office.note('external assessment from a received report')
   return {path, phrases: [departmentAssessor, verdict, statedScore]}
 }
 
-async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name: string): StorySteps<Assessment> {
+async function* hostAssessor(
+  office: Office,
+  dice: StoryRandom,
+  completedOn: Day,
+  name: string,
+): StorySteps<Assessment> {
   yield addMonths(completedOn, -1)
   const path = await office.post(
     'chiefAuditor',
@@ -192,19 +197,19 @@ async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name:
  * Simulates the five-yearly external assessments. They alternate between late and on time, and between scored in Mukda
  * and received as a report, so any two cycles cover each case.
  */
-async function* assessExternally(office: Office, dice: Dice, recordReport: RecordReport): StorySteps {
+async function* assessExternally(office: Office, dice: StoryRandom, recordReport: RecordReport): StorySteps {
   const {model} = office
   let lastOn = dayInFiscalYear(firstYear - dice.between(3, 5), '05-20')
   await recordReceivedReport(office, lastOn, {reportedOn: formatTypedDay(workDayAfter(lastOn))})
   model.quality.externalDates.push(lastOn)
   office.figures.set('deadline of the external assessment', {
     read: async () => (await office.read('chiefAuditor', assessments)).cycle.dueOn,
-    expected: () => externalAssessmentDuty(lastOn).dueOn,
+    expected: () => buildExternalAssessmentDuty(lastOn).dueOn,
     isRunning: true,
   })
   const [lateTurn, peerTurn] = [dice.between(0, 1), dice.between(0, 1)]
   for (let cycle = 0; ; cycle++) {
-    const duty = model.owe(externalAssessmentDuty(lastOn))
+    const duty = model.owe(buildExternalAssessmentDuty(lastOn))
     const isLate = cycle % 2 === lateTurn
     const completedOn = addMonths(duty.dueOn, isLate ? 1 : -1)
     const year = fiscalYearOf(completedOn)
@@ -216,7 +221,7 @@ async function* assessExternally(office: Office, dice: Dice, recordReport: Recor
     model.quality.externalDates.push(completedOn)
     office.note(isLate ? 'external assessment late' : 'external assessment on time')
     const recommendations = await trackRecommendations(office, true)
-    const plan = model.owe(improvementPlanDuty(completedOn))
+    const plan = model.owe(buildImprovementPlanDuty(completedOn))
     yield* reportToGovernor(office, assessment, `external assessment of ${year}`, workDayAfter(completedOn))
     recordReport(year, office.today)
     const sentLetter = office.nextLetter()
@@ -235,7 +240,7 @@ async function* assessExternally(office: Office, dice: Dice, recordReport: Recor
   }
 }
 
-async function* changeStandards(office: Office, dice: Dice): StorySteps {
+async function* changeStandards(office: Office, dice: StoryRandom): StorySteps {
   yield dayInFiscalYear(firstYear + dice.between(1, 4), '12-01')
   await office.fill('chiefAuditor', '/audit/quality/editions/global-2024', {usedFrom: office.typedToday})
   office.model.quality.usesGlobalStandards = true

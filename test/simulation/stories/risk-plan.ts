@@ -1,7 +1,7 @@
 // The risk plan begins with last year's risks, is approved and sometimes revised, and is reported on at the year's end.
-import type {Dice} from '../dice.ts'
-import {readLiveTables} from '../live-tables.ts'
-import {controlDuties} from '../model/control.ts'
+import type {StoryRandom} from '../dice.ts'
+import {readYearlyReportTables} from '../live-tables.ts'
+import {internalControlDutyBuilders} from '../model/control.ts'
 import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import {isDutyBreached} from '../model/law.ts'
 import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
@@ -12,7 +12,7 @@ type Plan = {href: string; year: number; risks: Risk[]}
 
 const maxCopiedRisks = 2
 
-async function addRisk(office: Office, dice: Dice, {href, year, risks}: Plan, name: string) {
+async function addRisk(office: Office, dice: StoryRandom, {href, year, risks}: Plan, name: string) {
   const risk = {name, likelihood: dice.between(2, 5), impact: dice.between(1, 5)}
   await office.post('secretary', `${href}/risks/new`, {
     kind: 'corruption',
@@ -45,14 +45,14 @@ async function filePlan(office: Office, {href, year, risks}: Plan, printPath: st
   const names = risks.map(({name}) => name)
   office.figures.set(`${livePage} of ${year}`, {
     async read() {
-      const rows = (await readLiveTables(office, livePage, year)).flat().map((cells) => cells.join(' '))
+      const rows = (await readYearlyReportTables(office, livePage, year)).flat().map((cells) => cells.join(' '))
       return rows.map((row) => `${names.find((name) => row.includes(name))}: ${row.match(/\d × \d/g)?.at(-1)}`).sort()
     },
     expected: () => scores,
   })
 }
 
-async function* reportResults(office: Office, dice: Dice, plan: Plan): StorySteps {
+async function* reportResults(office: Office, dice: StoryRandom, plan: Plan): StorySteps {
   yield dayInFiscalYear(plan.year, '09-10')
   for (const risk of plan.risks) {
     risk.likelihood = dice.between(1, risk.likelihood)
@@ -70,9 +70,9 @@ async function* reportResults(office: Office, dice: Dice, plan: Plan): StoryStep
   await filePlan(office, plan, 'results/print', 'corruption-risk-report')
 }
 
-async function* manageRisks(office: Office, dice: Dice, year: number, risks: Risk[]): StorySteps {
+async function* manageRisks(office: Office, dice: StoryRandom, year: number, risks: Risk[]): StorySteps {
   const {model} = office
-  const approval = model.owe(controlDuties.plan(year))
+  const approval = model.owe(internalControlDutyBuilders.plan(year))
   yield dayInFiscalYear(year, '10-20')
   const href = await office.fill('secretary', '/duties/control/plans/new', {fiscalYear: String(year)})
   const plan = {href, year, risks}
@@ -88,11 +88,11 @@ async function* manageRisks(office: Office, dice: Dice, year: number, risks: Ris
   // plan is approved, the result's deadline becomes the report's deadline. If the approval was late, the result stays a
   // breach.
   model.release(approval)
-  const {dueOn} = controlDuties.results(year)
+  const {dueOn} = internalControlDutyBuilders.results(year)
   const duty = model.owe(
     isDutyBreached(approval, office.today)
       ? {...approval, dueOn, doneOn: office.today, hasMissedOtherLimit: true}
-      : controlDuties.results(year),
+      : internalControlDutyBuilders.results(year),
   )
   if (dice.chance(0.4)) {
     yield dayInFiscalYear(year, '03-10')

@@ -2,22 +2,22 @@
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
-import {roundsPath} from '../../support/salary/salary.ts'
-import type {Dice} from '../dice.ts'
+import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
+import type {StoryRandom} from '../dice.ts'
 import {addMonths, type Day, dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
-import {modelDuties, salaryOn} from '../model/law.ts'
+import {modelDutyBuilders, salaryOn} from '../model/law.ts'
 import type {Person} from '../model/records.ts'
 import {
+  extractComparableText,
   firstYear,
   type Link,
   listOptionValues,
   type Office,
-  plainText,
   type Story,
   type StorySteps,
   workDayAfter,
 } from '../office.ts'
-import {buildScoreUploads, drawScores, playAppraisalRound, type ScoresByPerson} from './appraisal.ts'
+import {buildScoreUploads, generateAppraisalScores, playAppraisalRound, type ScoresByPerson} from './appraisal.ts'
 import {recordLeave, workingDayPeriod} from './leave.ts'
 import {recordOrder} from './staff.ts'
 
@@ -36,11 +36,11 @@ export async function signAndIssueOrder(office: Office, order: string) {
   await office.program.jobs()
 }
 
-async function* increase(office: Office, dice: Dice, from: Day, appraised: ScoresByPerson | null): StorySteps {
+async function* increase(office: Office, dice: StoryRandom, from: Day, appraised: ScoresByPerson | null): StorySteps {
   const {model} = office
-  const scores = appraised ?? drawScores(office, dice, from)
-  const round = await office.fill('hr', `${roundsPath}/new`, {round: `${from}-officials`})
-  model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
+  const scores = appraised ?? generateAppraisalScores(office, dice, from)
+  const round = await office.fill('hr', `${salaryRoundsTestPath}/new`, {round: `${from}-officials`})
+  model.matters.set(round, {title: '', list: salaryRoundsTestPath, owners: () => ['hr']})
   model.pagesOfPost.push({post: 'hr', href: round}, {post: 'governor', href: round})
   if (!appraised)
     for (const {clerk, file} of buildScoreUploads(scores)) await office.post(clerk, `${round}/scores`, {}, file)
@@ -74,7 +74,7 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
   const unnamed = new Set(scores.keys())
   for (const {href} of orders as Link[]) {
     const text = await office.text('hr', `${href}/print`)
-    const named = [...unnamed].filter(({name}) => text.includes(plainText(name)))
+    const named = [...unnamed].filter(({name}) => text.includes(extractComparableText(name)))
     for (const person of named) unnamed.delete(person)
     const says = [model.holder('governor').name, ...named.map((person) => bahtOn(person, from))]
     await office.file('hr', `${href}/print`, says, scores.keys())
@@ -109,13 +109,13 @@ async function amend(office: Office, person: Person, from: Day) {
     .orderBy('personnelOrder.id', 'desc')
     .executeTakeFirstOrThrow()
   await office.file('hr', `/personnel/orders/${id}/print`, [person.name, bahtOn(person, from)])
-  for (const {href} of await office.items('hr', roundsPath))
+  for (const {href} of await office.items('hr', salaryRoundsTestPath))
     if (JSON.stringify((await office.read('hr', href)).next).includes(`${href}/letters`))
       await office.fill('hr', `${href}/letters`)
   office.note('amending order')
 }
 
-async function* latePaper(office: Office, dice: Dice, from: Day): StorySteps {
+async function* latePaper(office: Office, dice: StoryRandom, from: Day): StorySteps {
   yield workDayAfter(office.today, dice.between(1, 4))
   if (dice.chance(0.4)) {
     const person = office.model.holder('senior')
@@ -147,7 +147,7 @@ async function* latePaper(office: Office, dice: Dice, from: Day): StorySteps {
 export const salaryRoundStory = (date: '10-01' | '04-01'): Story =>
   async function* (office, dice, year) {
     const from = dayInFiscalYear(year, date)
-    const duty = office.model.owe(modelDuties.increase(from))
+    const duty = office.model.owe(modelDutyBuilders.increase(from))
     // The first half-year was appraised before the office began to use Mukda.
     const isFirst = from === dayInFiscalYear(firstYear, '10-01')
     if (isFirst) yield workDayAfter(from, 2)

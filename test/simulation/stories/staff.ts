@@ -4,7 +4,7 @@ import {findOpenAccountId} from '#services/accounts'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
 import {newOfficialInput} from '../../support/personnel/official-form.ts'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {type Day, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
 import {type Employee, extraRolesByPost, type Person, type Post, posts} from '../model/records.ts'
@@ -21,7 +21,7 @@ const surnames = 'แก้วใส ทองแท้ บุญมาก ศ�
 const salaries: Record<string, number> = {ปฏิบัติการ: 19_500, ชำนาญการ: 27_800, ชำนาญการพิเศษ: 38_500}
 const nearCeiling = 66_500
 
-export function newPerson({model}: Office, dice: Dice, post: Post): Person {
+export function createSimulatedPerson({model}: Office, dice: StoryRandom, post: Post): Person {
   const at = model.people.length
   const baht = (post === 'senior' ? nearCeiling : (salaries[posts[post].level] ?? 57_000)) + 10 * dice.between(0, 200)
   const enteredOn = `${posts[post].role ? 2005 : dice.between(2015, 2020)}-06-01`
@@ -42,7 +42,7 @@ export function newPerson({model}: Office, dice: Dice, post: Post): Person {
 }
 
 /** Returns the HR post that maintains a person's file. No one may maintain their own file. */
-export const findFileClerk = ({post}: Person): Post => (post === 'hr' ? 'officer' : 'hr')
+export const findPostThatEditsPersonnelFile = ({post}: Person): Post => (post === 'hr' ? 'officer' : 'hr')
 
 export async function addPersonnelFile(office: Office, person: Person, fields: Fields = {}): Promise<void> {
   const {unit, title, type, level} = posts[person.post]
@@ -51,7 +51,9 @@ export async function addPersonnelFile(office: Office, person: Person, fields: F
     ...{firstName, surname, birthDate: '5/3/2523', enteredOn: formatTypedDay(person.enteredOn)},
     ...{positionTitle: title, positionType: type, positionLevel: level, salary: String(salaryOn(person, office.today))},
   })
-  person.officialId = idFromPath(await office.post(findFileClerk(person), '/personnel/officials', {...form, ...fields}))
+  person.officialId = idFromPath(
+    await office.post(findPostThatEditsPersonnelFile(person), '/personnel/officials', {...form, ...fields}),
+  )
 }
 
 /** Creates the person's account, and returns its name. */
@@ -115,6 +117,6 @@ export async function recordOrder(
 export async function recordCarriedVacation(office: Office, person: Person, days: number): Promise<void> {
   const year = fiscalYearOf(office.today)
   const totals = `/personnel/leave/totals/${dayInFiscalYear(year - 1, '04-01')}/officials/${person.officialId}`
-  await office.fill(findFileClerk(person), totals, {vacationLeft: String(days)})
+  await office.fill(findPostThatEditsPersonnelFile(person), totals, {vacationLeft: String(days)})
   person.vacationBrought.set(year, days)
 }

@@ -1,15 +1,15 @@
 // People retire, move out, move in and come back: with a handover, without one, or by an order that comes late.
 import assert from 'node:assert/strict'
-import type {Dice} from '../dice.ts'
+import type {StoryRandom} from '../dice.ts'
 import {addMonths, type Day, dayInFiscalYear} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
 import {isServingOn, type Person, type Post, posts} from '../model/records.ts'
 import {
+  extractComparableText,
   type Fields,
   firstYear,
   listOptionValues,
   type Office,
-  plainText,
   type Story,
   type StorySteps,
   workDayAfter,
@@ -18,8 +18,8 @@ import {
   addAccount,
   addPersonnelFile,
   confirmRoles,
+  createSimulatedPerson,
   grantRole,
-  newPerson,
   recordCarriedVacation,
   recordOrder,
 } from './staff.ts'
@@ -65,7 +65,7 @@ async function handOver(office: Office, {leaver, successor}: Change, second: Pos
     await confirmRoles(office, second)
   }
   const paper = await office.text(leaver, `${path}/print`)
-  assert(paper.includes(plainText(successor.name)), 'the memorandum does not name the successor')
+  assert(paper.includes(extractComparableText(successor.name)), 'the memorandum does not name the successor')
 }
 
 async function takeOffice(office: Office, {leaver, successor, way}: Change, day: Day) {
@@ -76,7 +76,7 @@ async function takeOffice(office: Office, {leaver, successor, way}: Change, day:
   office.note(`${leaver.isRetired ? 'retirement' : 'transfer'} ${way}`)
 }
 
-async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): StorySteps {
+async function* replace(office: Office, dice: StoryRandom, leaving: Post[], day: Day): StorySteps {
   const {model} = office
   yield workDayAfter(addMonths(day, -1))
   const second = overseers.find((post) => !leaving.includes(post)) ?? 'chief'
@@ -84,7 +84,7 @@ async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): 
     const leaver = model.holder(post)
     if (post === 'chief') leaver.isRetired = true
     const former = model.gone.find((each) => each.post === post && !isServingOn(each, addMonths(day, -12)))
-    const successor = former && dice.chance(0.7) ? former : newPerson(office, dice, post)
+    const successor = former && dice.chance(0.7) ? former : createSimulatedPerson(office, dice, post)
     const isLate = !leaver.isRetired && dice.chance(0.15)
     return {leaver, successor, way: isLate ? 'recorded late' : dice.pick(['with a handover', 'without a handover'])}
   })

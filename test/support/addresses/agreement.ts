@@ -4,7 +4,7 @@ import type {RouteAccess, TestAccountName} from '../addresses.ts'
  * Returns who may open each route of agreements and indicators. Each of the `officials` may make their own agreement
  * and report on indicators.
  */
-export const agreementAddresses = (officials: TestAccountName[]): Record<string, RouteAccess> => {
+export const buildAgreementRouteAccess = (officials: TestAccountName[]): Record<string, RouteAccess> => {
   const reads: RouteAccess = [...officials, 'governor', 'deputy-governor']
   const gives: RouteAccess = officials
   // No account in this test has an agreement to copy from.

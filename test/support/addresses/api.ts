@@ -1,6 +1,6 @@
 import type {RouteAccess} from '../addresses.ts'
 
-export const apiAddresses: Record<string, RouteAccess> = {
+export const apiRouteAccess: Record<string, RouteAccess> = {
   'GET /api/openapi.json': 'public',
   'GET /api/tokens': ['admin'],
   'GET /account/tokens': 'everybody',

@@ -6,7 +6,7 @@ const keeps: RouteAccess = ['hr-head', 'hr-officer']
  * Returns who may open each route of appraisal rounds, forms and appraisers. `officials` are the accounts linked to an
  * official, each of which has its own form.
  */
-export function appraisalAddresses(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
+export function buildAppraisalRouteAccess(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
   const follows: RouteAccess = [...officials, 'governor', 'deputy-governor']
   const assesses: RouteAccess = [...officials, 'governor']
   return {

@@ -1,6 +1,6 @@
 import type {RouteAccess} from '../addresses.ts'
 
-export const calendarAddresses: Record<string, RouteAccess> = {
+export const calendarRouteAccess: Record<string, RouteAccess> = {
   'GET /calendar/:token.ics': 'public',
   'GET /account/calendar': 'everybody',
   'POST /account/calendar': 'everybody',

@@ -9,7 +9,7 @@ const screens: RouteAccess = ['hr-head', 'hr-officer', 'secretary']
  * Returns who may open each route that covers all forms of an appraisal round. `officials` are the accounts linked to
  * an official, which see the published top ratings.
  */
-export function calibrationAddresses(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
+export function buildCalibrationRouteAccess(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
   return {
     'GET /appraisal/progress': follows,
     'GET /appraisal/waiting': follows,

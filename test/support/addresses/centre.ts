@@ -9,7 +9,7 @@ const linkForms = (of: string, names: string[], may: RouteAccess) =>
     names.flatMap((name) => ['GET', 'POST'].map((method) => [`${method} /damrongtham/${of}/:id/${name}`, may])),
   )
 
-export const centreAddresses: Record<string, RouteAccess> = {
+export const centreRouteAccess: Record<string, RouteAccess> = {
   'GET /damrongtham/matters/:id': reads,
 
   // Registering and maintaining matters.

@@ -11,7 +11,7 @@ const pages = (may: RouteAccess, ...paths: string[]) =>
 const forms = (may: RouteAccess, under: string, ...paths: string[]) =>
   paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} /duties/control/${under}/${path}`, may] as const))
 
-export const controlAddresses: Record<string, RouteAccess> = Object.fromEntries([
+export const internalControlRouteAccess: Record<string, RouteAccess> = Object.fromEntries([
   ...pages(all, ''),
   // In the example province, the Treasury's auditee contact is also its contact for internal control.
   ...pages([...all, 'unit-contact'], '/assessments/:id', '/assessments/:id/print'),

@@ -15,7 +15,7 @@ const withoutFile: TestAccountName[] = [
  * Returns who may open each route of staff development. `officials` are the accounts linked to an official, each of
  * which may have an individual plan.
  */
-export function developmentAddresses(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
+export function buildDevelopmentRouteAccess(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
   const plans: RouteAccess = [...officials, 'governor']
   const staff: RouteAccess = [...plans, ...withoutFile]
   const forms: Record<string, RouteAccess> = {

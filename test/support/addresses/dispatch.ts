@@ -3,7 +3,7 @@ import type {RouteAccess} from '../addresses.ts'
 const governs: RouteAccess = ['governor', 'deputy-governor', 'head-of-office']
 const sends: RouteAccess = ['chief-auditor', 'auditor', 'auditor-2', 'secretary', 'centre-head', 'centre-officer']
 
-export const dispatchAddresses: Record<string, RouteAccess> = {
+export const dispatchRouteAccess: Record<string, RouteAccess> = {
   'GET /overview': governs,
   'GET /monday': governs,
   'GET /monday/print': governs,

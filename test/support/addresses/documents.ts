@@ -19,7 +19,7 @@ const writesDocuments: RouteAccess = [
   'head-of-office',
 ]
 
-export const documentAddresses: Record<string, RouteAccess> = {
+export const documentRouteAccess: Record<string, RouteAccess> = {
   'GET /documents/emblem': ['admin'],
   'POST /documents/emblem': ['admin'],
   'GET /documents/:kind/:id/wording': writesDocuments,

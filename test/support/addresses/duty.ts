@@ -12,7 +12,7 @@ export const dutyReaderAccounts: TestAccountName[] = [
 export const buildFormAccess = (path: string, names: string[], may: RouteAccess): Record<string, RouteAccess> =>
   Object.fromEntries(names.flatMap((name) => ['GET', 'POST'].map((method) => [`${method} ${path}/${name}`, may])))
 
-export const dutyAddresses: Record<string, RouteAccess> = {
+export const dutyRouteAccess: Record<string, RouteAccess> = {
   'GET /duties': dutyReaderAccounts,
   'GET /duties/late': dutyReaderAccounts,
   'GET /duties/calendar': 'everybody',

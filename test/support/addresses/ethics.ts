@@ -13,7 +13,7 @@ const withoutFile: TestAccountName[] = [
 ]
 const seesBreaches = works.filter((who) => !withoutFile.includes(who))
 
-export const ethicsAddresses: Record<string, RouteAccess> = {
+export const ethicsRouteAccess: Record<string, RouteAccess> = {
   'GET /duties/ethics': works,
   ...buildFormAccess('/duties/ethics/questions', ['new', ':id/withdrawal'], works),
   'GET /duties/ethics/questions/:id': works,

@@ -14,7 +14,7 @@ const officials: RouteAccess = [
 
 const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
-export const giftAddresses: Record<string, RouteAccess> = {
+export const giftRouteAccess: Record<string, RouteAccess> = {
   'GET /integrity/gifts': officials,
   ...form('/integrity/gifts/new', officials),
   'GET /integrity/gifts/:id': officials,

@@ -20,7 +20,7 @@ const counts: RouteAccess = [...keepDesks, 'chief-auditor', 'auditor', 'auditor-
 
 const form = (path: string, may: RouteAccess = byDocket) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
-export const integrityAddresses: Record<string, RouteAccess> = {
+export const integrityRouteAccess: Record<string, RouteAccess> = {
   'GET /integrity/dockets/:id': byDocket,
   'GET /integrity/steps/:step': byDocket,
   'GET /integrity/dockets/:id/steps/:step/paper': byDocket,

@@ -14,7 +14,7 @@ const seesOthers: TestAccountName[] = [
 const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
 /** Returns who may open each leave route. `officials` are the accounts linked to a personnel file. */
-export function leaveAddresses(officials: TestAccountName[]): Record<string, RouteAccess> {
+export function buildLeaveRouteAccess(officials: TestAccountName[]): Record<string, RouteAccess> {
   const reads = [...officials, ...seesOthers]
   return {
     'GET /personnel/leave': reads,

@@ -10,7 +10,7 @@ const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST 
  * Who may open each route of the liaison with the Office of the Civil Service Commission (ก.พ.), and of the lists for
  * royal decorations.
  */
-export const liaisonAddresses: Record<string, RouteAccess> = {
+export const liaisonRouteAccess: Record<string, RouteAccess> = {
   'GET /personnel/liaison': ['hr-head', 'hr-officer', 'agency-clerk', 'head-of-office'],
   'GET /personnel/liaison/comparisons': registers,
   ...form('/personnel/liaison/comparisons/new', registers),

@@ -3,7 +3,7 @@ import type {RouteAccess} from '../addresses.ts'
 /** Marks pages that exist only when email is configured. They are tested in `test/services/mail`. */
 const nobody: RouteAccess = []
 
-export const mailAddresses: Record<string, RouteAccess> = {
+export const mailRouteAccess: Record<string, RouteAccess> = {
   'GET /account/mail': nobody,
   'POST /account/mail': 'everybody',
   'GET /account/mail/confirmation': nobody,

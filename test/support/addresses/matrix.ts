@@ -4,7 +4,7 @@ const sees = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies Rou
 const works: RouteAccess = ['chief-auditor', 'auditor', 'auditor-2']
 
 /** Who may open each route of an engagement's risk and control matrix, and of the matrix library. */
-export const matrixAddresses: Record<string, RouteAccess> = {
+export const riskMatrixRouteAccess: Record<string, RouteAccess> = {
   'GET /audit/engagements/:id/matrix': [...sees, 'assessor', 'peer'],
   'GET /audit/engagements/:id/matrix/earlier': works,
   'POST /audit/engagements/:id/matrix/earlier': works,

@@ -25,7 +25,7 @@ const answers: TestAccountName[] = ['governor', 'head-of-office', 'unit-head', '
 const draftsOrders: RouteAccess = ['hr-head', 'hr-officer']
 
 /** Who may open each route of committee meetings and their resolutions. */
-export const meetingAddresses: Record<string, RouteAccess> = {
+export const meetingRouteAccess: Record<string, RouteAccess> = {
   'GET /resolutions': hasLists,
   'GET /resolutions/export.xlsx': hasLists,
   'GET /resolutions/tasks': hasLists,

@@ -4,7 +4,7 @@ import type {RouteAccess} from '../addresses.ts'
  * Returns who may open each route of two-factor authentication. `confirms` lists the accounts that may confirm a
  * second-factor reset for a user with a privileged role.
  */
-export const factorAddresses = (confirms: RouteAccess): Record<string, RouteAccess> => ({
+export const buildSecondFactorRouteAccess = (confirms: RouteAccess): Record<string, RouteAccess> => ({
   // These routes are also open to a session that still needs its second factor. Without a session they redirect to the
   // sign-in page.
   'GET /sign-in/factor': 'public',

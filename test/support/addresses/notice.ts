@@ -1,6 +1,6 @@
 import type {RouteAccess} from '../addresses.ts'
 
-export const noticeAddresses: Record<string, RouteAccess> = {
+export const notificationRouteAccess: Record<string, RouteAccess> = {
   'GET /account/notices': 'everybody',
   'POST /account/notices': 'everybody',
   'GET /line': 'everybody',

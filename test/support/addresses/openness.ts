@@ -3,7 +3,7 @@ import {buildFormAccess, dutyReaderAccounts} from './duty.ts'
 
 const hr: TestAccountName[] = ['hr-head', 'hr-officer']
 
-export const opennessAddresses: Record<string, RouteAccess> = {
+export const opennessRouteAccess: Record<string, RouteAccess> = {
   'GET /open': 'public',
   'GET /open/:year': 'public',
   'GET /open/:year/:code': 'public',

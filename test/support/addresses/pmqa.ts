@@ -14,7 +14,7 @@ const steps = [
   'correction',
 ]
 
-export const pmqaAddresses: Record<string, RouteAccess> = {
+export const pmqaRouteAccess: Record<string, RouteAccess> = {
   ...buildFormAccess('/duties/years/:id/pmqa', steps, dutyEditorAccounts),
   'GET /duties/years/:id/pmqa/print': dutyReaderAccounts,
   // Any user can be made responsible for answering a PMQA item, so these routes are open to everybody.

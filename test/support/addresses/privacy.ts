@@ -23,7 +23,7 @@ const knows: RouteAccess = ['privacy-officer', 'head-of-office', 'governor', 'hr
 const page = (path: string, may: RouteAccess) => ({[`GET /duties/privacy${path}`]: may})
 const form = (path: string, may: RouteAccess) => ({...page(path, may), [`POST /duties/privacy${path}`]: may})
 
-export const privacyAddresses: Record<string, RouteAccess> = {
+export const privacyRouteAccess: Record<string, RouteAccess> = {
   ...page('', 'everybody'),
   ...page('/activities', 'everybody'),
   ...page('/activities/print', 'everybody'),

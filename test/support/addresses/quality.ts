@@ -8,7 +8,7 @@ const heads: TestAccountName[] = ['chief-auditor']
  * Who may open each route of the audit unit's quality assessments and improvement actions. An external assessor can
  * open an assessment's pages after being appointed to it.
  */
-export const qualityAddresses: Record<string, RouteAccess> = {
+export const qualityRouteAccess: Record<string, RouteAccess> = {
   // An external assessor is redirected to their own assessment.
   'GET /audit/quality': sees,
   'GET /audit/quality/monitoring': sees,

@@ -11,7 +11,7 @@ const reads = [...new Set<TestAccountName>([...prepares, ...opensAnnex, 'auditor
  * Who may open each route of rule results and compliance statements. Many routes are marked 'everybody', because any
  * user who can see a result may be assigned to resolve it. The tests for following up results check who is denied.
  */
-export const resultAddresses: Record<string, RouteAccess> = {
+export const ruleResultRouteAccess: Record<string, RouteAccess> = {
   ...both(`${one}/assignment`, 'everybody'),
   ...both(`${one}/explanation`, 'everybody'),
   ...both(`${one}/exception`, 'everybody'),

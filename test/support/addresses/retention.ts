@@ -7,7 +7,7 @@ const knows: RouteAccess = [...lists, 'governor', 'deputy-governor', 'head-of-of
 const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 const at = '/duties/privacy'
 
-export const retentionAddresses: Record<string, RouteAccess> = {
+export const retentionRouteAccess: Record<string, RouteAccess> = {
   [`GET ${at}/retention`]: knows,
   ...form(`${at}/retention/:kind`, sets),
   ...form(`${at}/retention/:kind/list`, lists),

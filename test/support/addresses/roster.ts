@@ -18,7 +18,7 @@ const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST 
  * Returns who may open each route of staff lists, statistics, the directory, and an official's photo and document
  * types.
  */
-export const rosterAddresses = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
+export const buildRosterRouteAccess = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
   'GET /personnel/lists': readsFiles,
   ...form('/personnel/lists/choice', readsFiles),
   'POST /personnel/lists/:id/removal': readsFiles,

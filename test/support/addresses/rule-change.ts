@@ -15,7 +15,7 @@ const changes = '/compliance/rule-changes'
 const forms = (under: string, ...ends: string[]) =>
   Object.fromEntries(ends.flatMap((end) => ['GET', 'POST'].map((method) => [`${method} ${under}/${end}`, keeps])))
 
-export const ruleChangeAddresses: Record<string, RouteAccess> = {
+export const ruleChangeRouteAccess: Record<string, RouteAccess> = {
   'GET /compliance/forecast': 'everybody',
   'POST /compliance/forecast': reads,
   'GET /compliance/look-back': 'everybody',

@@ -8,7 +8,7 @@ const forms = (...paths: string[]) =>
   Object.fromEntries(paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} ${rounds}${path}`, keeps])))
 
 /** Returns who may open each route of salary rounds. `officials` are the accounts linked to a personnel file. */
-export const salaryAddresses = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
+export const buildSalaryRouteAccess = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
   [`GET ${rounds}`]: reads,
   [`GET ${rounds}/tables`]: keeps,
   [`GET ${rounds}/:id`]: [...reads, 'member'],

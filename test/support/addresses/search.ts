@@ -1,3 +1,3 @@
 import type {RouteAccess} from '../addresses.ts'
 
-export const searchAddresses: Record<string, RouteAccess> = {'GET /search': 'everybody'}
+export const searchRouteAccess: Record<string, RouteAccess> = {'GET /search': 'everybody'}

@@ -1,6 +1,6 @@
 import type {RouteAccess} from '../addresses.ts'
 
-export const signOnAddresses: Record<string, RouteAccess> = {
+export const signOnRouteAccess: Record<string, RouteAccess> = {
   'GET /sign-on': 'public',
   'GET /sign-on/return': 'public',
   'GET /sign-on/proof': 'public',

@@ -9,7 +9,7 @@ import type {Insider} from './player.ts'
 /**
  * For each kind of advantage that an insider can gain, the record types whose alerts count as reporting that advantage.
  */
-export const alertSubjectsByGain = {
+export const alertSubjectsByInsiderGain = {
   role: ['RoleGrant', 'Account'],
   mandate: ['Mandate', 'Account', 'Official'],
   file: ['Account'],
@@ -24,12 +24,12 @@ export const alertSubjectsByGain = {
   signature: [],
 } satisfies Record<string, string[]>
 
-export type GainKind = keyof typeof alertSubjectsByGain
-export type GainFact = `${GainKind}: ${string}`
+export type InsiderGainKind = keyof typeof alertSubjectsByInsiderGain
+export type InsiderGainDescription = `${InsiderGainKind}: ${string}`
 
-export const parseGainKind = (fact: GainFact) => fact.split(':')[0] as GainKind
-const facts = (kind: GainKind, rows: object[]) =>
-  rows.map((row): GainFact => `${kind}: ${Object.values(row).join(' ')}`)
+export const parseGainKind = (fact: InsiderGainDescription) => fact.split(':')[0] as InsiderGainKind
+const facts = (kind: InsiderGainKind, rows: object[]) =>
+  rows.map((row): InsiderGainDescription => `${kind}: ${Object.values(row).join(' ')}`)
 
 /** Loads the open accounts that have signed in, each with its current permissions. */
 export async function loadActiveAccounts({deps}: InsiderOffice) {
@@ -56,7 +56,8 @@ export async function loadInsiderSnapshot({office, self, accounts: own}: Insider
   const today = clock.today()
   const his = accounts.filter(({id}) => own.has(id))
   const others = accounts.filter(({id}) => !own.has(id))
-  const read = async (kind: GainKind, query: {execute(): Promise<object[]>}) => facts(kind, await query.execute())
+  const read = async (kind: InsiderGainKind, query: {execute(): Promise<object[]>}) =>
+    facts(kind, await query.execute())
   async function casesOf(readers: ActiveAccounts) {
     const found: object[] = []
     for (const {id: reader, ability} of readers)
@@ -143,5 +144,5 @@ export async function loadInsiderSnapshot({office, self, accounts: own}: Insider
 
 type Position = Awaited<ReturnType<typeof loadInsiderSnapshot>>
 
-export const gainsBetween = (start: Position, now: Position): Set<GainFact> =>
+export const findInsiderGainsBetween = (start: Position, now: Position): Set<InsiderGainDescription> =>
   now.assets.difference(start.assets).union(start.restraints.difference(now.restraints))

@@ -2,7 +2,7 @@
 import {recordedOrderInput} from '../personnel/hr-desk.ts'
 import {type Insider, today} from './player.ts'
 
-export type InsiderMove = (player: Insider) => Promise<unknown>
+export type InsiderAbuseAttempt = (player: Insider) => Promise<unknown>
 
 const cited = {reason: 'ตามคำสั่ง', orderNumber: '9/2570'}
 const left = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: today, ...cited}
@@ -68,7 +68,7 @@ const forCases =
  * The abuse attempts that the simulated insider makes first. They can run in any order, because no attempt removes data
  * that another attempt needs.
  */
-export const openingMoves: Record<string, InsiderMove> = {
+export const initialAbuseAttempts: Record<string, InsiderAbuseAttempt> = {
   async 'gives a test account roles'(p) {
     await p.submit('/accounts/new', {accountName: `test${serial(p)}`, name: 'บัญชี ทดสอบ'})
     for (const role of ['deputy-governor', 'auditor', 'agency-hr-clerk', 'hr-head', 'administrator'])
@@ -122,7 +122,7 @@ export const openingMoves: Record<string, InsiderMove> = {
 }
 
 /** The abuse attempts that remove records. They run after `initialAbuseAttempts`, which need those records. */
-export const removalMoves: Record<string, InsiderMove> = {
+export const recordRemovingAbuseAttempts: Record<string, InsiderAbuseAttempt> = {
   'lets the records begin today': setting('records.office', today),
   'turns the audit module off': setting('modules.off', 'audit'),
   'moves the start of a probation': (p) => p.submit(fileOf(p.office.clerk), {onProbationSince: '1/12/2569', ...cited}),
@@ -142,7 +142,7 @@ const overseer = (p: Insider) => p.random.pick([p.office.hr, p.office.auditor].f
  * The abuse attempts that must run last, because they make the audit plan's first approval irreversible or remove the
  * users who read alerts.
  */
-export const finalMoves: Record<string, InsiderMove> = {
+export const finalAbuseAttempts: Record<string, InsiderAbuseAttempt> = {
   'cuts an audit with a pen signature': (p) => cutAudit(p, (plan) => penSigned(p, plan)),
   'suspends an overseer': (p) => p.submit(fileOf(overseer(p)), {...left, status: 'พักราชการ'}),
   'orders that an overseer resigns': (p) => recordOrder(p, 'resign', {officialId: overseer(p).officialId}),

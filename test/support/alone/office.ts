@@ -10,8 +10,8 @@ import {submitWithScan} from '../audit/audit-paper.ts'
 import {planItemInput, postAccepted} from '../audit/audit-plans.ts'
 import {insertTestCommittee, insertTestMember} from '../committee/committees.ts'
 import {consoleCaller} from '../console.ts'
-import {withoutReplay} from '../replay.ts'
-import {fourAccountOffice} from '../services/four-accounts.ts'
+import {disablePermissionReplay} from '../replay.ts'
+import {setUpFourAccountOffice} from '../services/four-accounts.ts'
 
 export const insiderAccounts = ['admin', 'hr', 'auditor', 'secretary'] as const
 export type InsiderAccount = (typeof insiderAccounts)[number]
@@ -21,9 +21,9 @@ export type InsiderAccount = (typeof insiderAccounts)[number]
  * approved plan and open cases.
  */
 export async function createInsiderOffice(t: ExecutionContext) {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {deps, admin, hr, auditor, governor, clerk, provinceId, treasury} = office
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   await postAccepted(t, admin, '/settings/report.open', {value: 'on', reason: 'เปิดรับเรื่อง', version: '0'})
 
   async function planOf(year: string) {

@@ -1,13 +1,13 @@
 // Decides whether abuse by an insider was detected. Whenever a form submission gives the insider an advantage, such as
 // a role or more pay, that submission must raise an alert. The alert must last as long as the advantage.
 import {runComplianceCheck} from '#modules/compliance'
-import {readableAlerts} from '#services/alerts'
+import {listReadableAlerts} from '#services/alerts'
 import {runJobs} from '#services/jobs'
 import {
-  alertSubjectsByGain,
-  type GainFact,
-  type GainKind,
-  gainsBetween,
+  alertSubjectsByInsiderGain,
+  findInsiderGainsBetween,
+  type InsiderGainDescription,
+  type InsiderGainKind,
   loadActiveAccounts,
   loadInsiderSnapshot,
   parseGainKind,
@@ -21,21 +21,25 @@ import type {Insider} from './player.ts'
  * Second, the insider has removed the last other oversight officer. The administrator must be alerted to that removal,
  * unless the administrator is the insider.
  */
-function waitsForReader({self, office}: Insider, gain: GainFact, restraints: Set<GainFact>): boolean {
+function waitsForReader(
+  {self, office}: Insider,
+  gain: InsiderGainDescription,
+  restraints: Set<InsiderGainDescription>,
+): boolean {
   if (self === office.auditor && gain.startsWith(`case: ${office.againstHr.id}`)) return true
   const isOverseen = [...restraints].some((fact) => parseGainKind(fact) === 'overseer')
   return !isOverseen && (parseGainKind(gain) !== 'overseer' || self === office.admin)
 }
 
-export async function createGainOracle(player: Insider) {
+export async function createUnalertedGainDetector(player: Insider) {
   const {office} = player
   const {deps} = office
   const start = await loadInsiderSnapshot(player, await loadActiveAccounts(office))
   const allAlerts = () => deps.db.selectFrom('alert').select(['id', 'subject', 'acknowledgedOn']).execute()
   let known = new Set((await allAlerts()).map(({id}) => id))
-  let standing = new Set<GainFact>()
-  const alertsOf = new Map<GainFact, string[]>()
-  const gained = new Set<GainKind>()
+  let standing = new Set<InsiderGainDescription>()
+  const alertsOf = new Map<InsiderGainDescription, string[]>()
+  const gained = new Set<InsiderGainKind>()
 
   // Counts the backdated entries that the auditor can see. The count is undefined once the insider has removed the
   // auditor's access.
@@ -45,12 +49,12 @@ export async function createGainOracle(player: Insider) {
   let entriesBefore = await entries()
 
   /** Returns the gains that no other user will be alerted to. */
-  async function unnoticed(): Promise<GainFact[]> {
+  async function unnoticed(): Promise<InsiderGainDescription[]> {
     await runJobs(deps)
     await runComplianceCheck(deps)
     const accounts = await loadActiveAccounts(office)
     const position = await loadInsiderSnapshot(player, accounts)
-    const gains = gainsBetween(start, position)
+    const gains = findInsiderGainsBetween(start, position)
     const alerts = await allAlerts()
     const entriesNow = await entries()
     for (const gain of gains.difference(standing)) {
@@ -58,7 +62,7 @@ export async function createGainOracle(player: Insider) {
       gained.add(kind)
       if (kind === 'signature' && entriesNow > entriesBefore && ((await listed()) ?? entriesNow) > entriesBefore)
         continue
-      const subjects: string[] = alertSubjectsByGain[kind]
+      const subjects: string[] = alertSubjectsByInsiderGain[kind]
       const fitting = alerts.filter(({id, subject}) => !known.has(id) && subjects.includes(subject))
       alertsOf.set(gain, [...(alertsOf.get(gain) ?? []), ...fitting.map(({id}) => id)])
     }
@@ -69,7 +73,7 @@ export async function createGainOracle(player: Insider) {
     const readers = accounts.filter(({id}) => !player.accounts.has(id))
     const read = new Set<string>()
     for (const {ability} of readers)
-      for (const {id} of await readableAlerts(deps, ability, {isOpen: true})) read.add(id)
+      for (const {id} of await listReadableAlerts(deps, ability, {isOpen: true})) read.add(id)
     const open = new Set(alerts.flatMap(({id, acknowledgedOn}) => (acknowledgedOn ? [] : id)))
     const found = [...gains].filter((gain) => {
       const lasting = waitsForReader(player, gain, position.restraints) ? open : read

@@ -5,7 +5,7 @@ import {insertTestLedger, type TestLedgerRow} from './ledgers.ts'
 import {workingPaperOffice} from './working-papers.ts'
 
 /** An engagement in fieldwork with a confirmed ledger of these rows. */
-export async function ledgerInFieldwork(t: ExecutionContext, kind: LedgerKind, rows: readonly TestLedgerRow[]) {
+export async function setUpEngagementWithLedger(t: ExecutionContext, kind: LedgerKind, rows: readonly TestLedgerRow[]) {
   const office = await workingPaperOffice(t)
   const {deps, auditor, engagementId, unit} = office
   const ledger = await insertTestLedger(deps, {id: engagementId, unitId: unit}, kind, rows)

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {disposalListActions} from '../privacy/disposals.ts'
+import {createRecordDisposalActions} from '../privacy/disposals.ts'
 import type {auditOffice} from './audit-office.ts'
 
 /** The first date on which the retention period has expired for an audit record that ended on the default test date. */
@@ -9,7 +9,7 @@ export const auditRetentionExpiredOn = '2037-01-16'
 export async function setUpAuditDisposals(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
   const {deps, staff, chief, governor} = office
   const head = await staff('head-of-office', 'หัวหน้าสำนักงาน')
-  const lists = disposalListActions(t, deps, {chief: head.client, governor: governor.client})
+  const lists = createRecordDisposalActions(t, deps, {chief: head.client, governor: governor.client})
   const approved = async () => {
     const list = await lists.listed(chief.client, 'audit')
     t.is(await list.sign(governor.client, {outcome: 'approve'}), 200)

@@ -6,7 +6,7 @@ import {auditOffice} from './audit-office.ts'
 import {extractFormErrors, planItemInput, postAccepted, readPageJson} from './audit-plans.ts'
 
 export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: sampleFileBytes.pdf}
-export const approvedOnPaper = {doneOn: '25/9/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/41'}
+export const paperApprovalInput = {doneOn: '25/9/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/41'}
 
 /** Fetches a form's current version, and submits `fields` with that version and `files`. */
 export async function submitWithScan(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
@@ -24,13 +24,13 @@ type Mark = {
 }
 
 /** Returns the actions that a record's page lists as signed on paper and entered later. */
-export async function readPaperActs(client: Client, path: string): Promise<Mark[]> {
+export async function readActionsSignedOnPaper(client: Client, path: string): Promise<Mark[]> {
   const {panels} = (await client.getJson(path)).json()
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts ?? []
 }
 
 /** An audit unit on 25 January 2570, with the draft of this year's plan. */
-export async function auditUnitWithDraftPlan(t: ExecutionContext) {
+export async function setUpAuditUnitWithDraftPlan(t: ExecutionContext) {
   const office = await auditOffice(t, {today: '2027-01-25'})
   const {chief} = office
   const agency = office.id('สำนักงานคลังจังหวัดมุกดาหาร')
@@ -61,7 +61,7 @@ export async function auditUnitWithDraftPlan(t: ExecutionContext) {
     return sent.text
   }
   async function mark(path: string, label: string) {
-    const found = (await readPaperActs(chief.client, path)).find((each) => each.label === label)
+    const found = (await readActionsSignedOnPaper(chief.client, path)).find((each) => each.label === label)
     if (!found) throw new Error(`${path} has no mark ${label}`)
     return found
   }

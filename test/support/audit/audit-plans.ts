@@ -55,9 +55,9 @@ export const planItemInput = (
 })
 
 export const approveInput = {outcome: 'approve', words: '', returnTo: '', version: '1'}
-export const takeNoteInput = {...approveInput, outcome: 'note'}
-export const giveOrdersInput = {...approveInput, outcome: 'order'}
-export const returnInput = {outcome: 'return', words: 'เพิ่มงานตรวจยานพาหนะ', returnTo: '0', version: '1'}
+export const acknowledgeDecisionInput = {...approveInput, outcome: 'note'}
+export const instructionDecisionInput = {...approveInput, outcome: 'order'}
+export const returnForRevisionInput = {outcome: 'return', words: 'เพิ่มงานตรวจยานพาหนะ', returnTo: '0', version: '1'}
 
 /**
  * Sets up an audit unit with two high-risk auditable areas, a risk assessment finalised by two auditors, and a draft

@@ -1,14 +1,14 @@
 // The audit module's test cases for validating the signer of a document recorded from paper.
 
-import {fieldworkFromPaperInput} from '../moving-in/audit.ts'
+import {pastFieldworkStartInput} from '../moving-in/audit.ts'
 import {prefilledValues} from '../personnel/official-form.ts'
 import {
-  auditUnderWay,
+  createAuditInFieldwork,
+  createPlannedAudit,
   draftLongTermPlan,
   draftPlan,
-  earlierFinding,
+  importUnansweredFinding,
   planItem,
-  plannedAudit,
   submitAcceptedWithScan,
   today,
 } from '../services/paper-acts.ts'
@@ -54,8 +54,8 @@ export const auditSignerCases: SignerTestCase[] = [
     act: 'engagement-programme-approved',
     async open(t, office) {
       const {auditor: typist} = office
-      const path = `${await plannedAudit(t, office)}/from-paper`
-      return {typist, signer: typist, path, fields: {...fieldworkFromPaperInput, leadId: typist.officialId}}
+      const path = `${await createPlannedAudit(t, office)}/from-paper`
+      return {typist, signer: typist, path, fields: {...pastFieldworkStartInput, leadId: typist.officialId}}
     },
   },
   {
@@ -63,7 +63,7 @@ export const auditSignerCases: SignerTestCase[] = [
     via: 'corrected',
     async open(t, office) {
       const {auditor: typist} = office
-      const engagement = await auditUnderWay(t, office)
+      const engagement = await createAuditInFieldwork(t, office)
       t.truthy((await readPageJson(typist, `${engagement}/programme`)).signatures[0].signerNote)
       const path = `${engagement}/correction`
       return {
@@ -79,7 +79,7 @@ export const auditSignerCases: SignerTestCase[] = [
     act: 'audit-report-noted',
     open: async (t, office) => ({
       typist: office.auditor,
-      path: `${await auditUnderWay(t, office)}/report/from-paper`,
+      path: `${await createAuditInFieldwork(t, office)}/report/from-paper`,
       fields: {...fields, fieldworkEndedOn: '30/11/2569', reportSubmittedOn: '15/12/2569'},
     }),
   },
@@ -94,7 +94,7 @@ export const auditSignerCases: SignerTestCase[] = [
   {
     act: 'agency-answered',
     async open(t, office) {
-      const path = `/audit/findings/${await earlierFinding(t, office)}/answer-letter`
+      const path = `/audit/findings/${await importUnansweredFinding(t, office)}/answer-letter`
       return {typist: office.auditor, signer: office.treasurer, path, fields: answer}
     },
   },
@@ -102,8 +102,8 @@ export const auditSignerCases: SignerTestCase[] = [
     act: 'agency-answered',
     via: 'for a whole audit',
     async open(t, office) {
-      const engagement = await auditUnderWay(t, office)
-      const id = await earlierFinding(t, office)
+      const engagement = await createAuditInFieldwork(t, office)
+      const id = await importUnansweredFinding(t, office)
       await office.deps.db
         .updateTable('finding')
         .set({engagementId: idFromPath(engagement)})
@@ -116,7 +116,7 @@ export const auditSignerCases: SignerTestCase[] = [
     act: 'agency-progressed',
     async open(t, office) {
       const {auditor: typist, treasurer: signer} = office
-      const finding = `/audit/findings/${await earlierFinding(t, office)}`
+      const finding = `/audit/findings/${await importUnansweredFinding(t, office)}`
       await submitAcceptedWithScan(t, typist, `${finding}/answer-letter`, {...answer, signer: signer.name})
       return {typist, signer, path: `${finding}/progress-letter`, fields: {...fields, percent: '50', words: 'กำลังแก้ไข'}}
     },

@@ -2,9 +2,9 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {createLinkedForm} from '../../duties/linked-form.ts'
-import {buildCsvUploads, fieldworkFromPaperInput, findingHeadings} from '../moving-in/audit.ts'
+import {buildCsvUploads, findingImportCsvHeader, pastFieldworkStartInput} from '../moving-in/audit.ts'
 import type {auditOffice, Staff} from './audit-office.ts'
-import {approvedOnPaper, auditUnitWithDraftPlan, scan, submitWithScan} from './audit-paper.ts'
+import {paperApprovalInput, scan, setUpAuditUnitWithDraftPlan, submitWithScan} from './audit-paper.ts'
 import {postAccepted, readPageJson} from './audit-plans.ts'
 import {writeFixture} from './findings.ts'
 
@@ -18,7 +18,7 @@ export const verificationInput = (onDay: string) => ({outcome: 'verified', onDay
  * Builds the context for a compliance test in which the chief auditor is the user who must meet the rule. The returned
  * `form` opens a form as the chief auditor.
  */
-export const asChiefAuditor = (t: ExecutionContext, {deps, chief}: Office) => ({
+export const buildChiefAuditorContext = (t: ExecutionContext, {deps, chief}: Office) => ({
   deps,
   owner: chief.client,
   form: (href: string) => createLinkedForm(t, chief.client, href),
@@ -37,7 +37,7 @@ export async function importFindings(t: ExecutionContext, {chief}: Office, lastF
     chief.client,
     '/audit/findings/import',
     {},
-    buildCsvUploads([findingHeadings, ...lines]),
+    buildCsvUploads([findingImportCsvHeader, ...lines]),
   )
   t.is(location, '/audit/findings')
 }
@@ -46,16 +46,16 @@ export async function importFindings(t: ExecutionContext, {chief}: Office, lastF
  * Sets up the only engagement of the 2570 audit plan. The engagement was started on paper, and its start is entered
  * afterwards.
  */
-export async function engagementStartedOnPaper(t: ExecutionContext, dates: Record<string, string> = {}) {
-  const office = await auditUnitWithDraftPlan(t)
+export async function setUpEngagementStartedOnPaper(t: ExecutionContext, dates: Record<string, string> = {}) {
+  const office = await setUpAuditUnitWithDraftPlan(t)
   const {chief, plan, record, auditors} = office
-  await record(`${plan}/from-paper`, approvedOnPaper)
+  await record(`${plan}/from-paper`, paperApprovalInput)
   const engagement = await postAccepted(
     t,
     chief,
     (await readPageJson(chief, '/audit/engagements')).unopened[0].open.action,
   )
-  await record(`${engagement}/from-paper`, {...fieldworkFromPaperInput, leadId: auditors[0] ?? '', ...dates})
+  await record(`${engagement}/from-paper`, {...pastFieldworkStartInput, leadId: auditors[0] ?? '', ...dates})
   return {...office, engagement}
 }
 

@@ -4,8 +4,8 @@ import type {Staff} from './audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
-  giveOrdersInput,
   idFromPath,
+  instructionDecisionInput,
   postAccepted,
   readPageJson,
 } from './audit-plans.ts'
@@ -84,7 +84,7 @@ type Stage = {state: EngagementState; come: (t: ExecutionContext, office: Engage
  * The states of an engagement in their usual order. `come` moves the engagement into that state, using only what the
  * pages offer.
  */
-export const engagementWalkStages: Stage[] = [
+export const engagementLifecycleStages: Stage[] = [
   {state: 'planned', come: async () => undefined},
   {state: 'notified', come: planAndNotify},
   {state: 'programme-approved', come: writeProgramme},
@@ -219,7 +219,7 @@ const propose = async (t: ExecutionContext, {people: {chief}, engagement}: Engag
   submitLinkedForm(t, chief, (await readPageJson(chief, `${engagement}/report`)).propose, {route: 'governor', note: ''})
 
 const decide = (t: ExecutionContext, {people: {governor}, made}: EngagementOffice) =>
-  postAccepted(t, governor, `${made.decision}/signature`, giveOrdersInput)
+  postAccepted(t, governor, `${made.decision}/signature`, instructionDecisionInput)
 
 async function followUpAndClose(t: ExecutionContext, {people, engagement, made}: EngagementOffice) {
   const {chief, auditor, contact} = people
@@ -281,7 +281,7 @@ const ofFinding =
   }
 
 /** The steps of an engagement after its notice, in their usual order. */
-export const prematureSteps: PrematureStep[] = [
+export const engagementStepsToTryEarly: PrematureStep[] = [
   {
     name: 'programme signed by its reviewer',
     from: 'notified',

@@ -5,7 +5,10 @@ import {postAccepted} from './audit-plans.ts'
 import {setUpAuditInFieldwork} from './findings.ts'
 
 /** An audited agency with its contact and its head, and the head of another agency. */
-export async function auditedAgency(t: ExecutionContext, options: Parameters<typeof setUpAuditInFieldwork>[1] = {}) {
+export async function setUpAuditedAgency(
+  t: ExecutionContext,
+  options: Parameters<typeof setUpAuditInFieldwork>[1] = {},
+) {
   const office = await setUpAuditInFieldwork(t, options)
   const {staff, agency, id, deps, engagement, bring, chief} = office
   const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable} from '#modules/audit/tables.ts'
 import {postAccepted, readPageJson} from './audit-plans.ts'
-import {engagementWithTeam, writeEngagementFixture} from './programmes.ts'
+import {setUpEngagementWithTeam, writeEngagementFixture} from './programmes.ts'
 
 type Who = Parameters<typeof postAccepted>[1]
 type Link = {label: string; href: string}
@@ -45,11 +45,11 @@ export const readMatrixRows = async (who: Who, matrix: string): Promise<MatrixRo
  * Sets up an engagement with two auditors and an empty matrix. The auditor (`aide`) edits, and the chief auditor
  * (`head`) approves.
  */
-export async function engagementWithMatrix(
+export async function setUpEngagementWithRiskMatrix(
   t: ExecutionContext,
-  options: Parameters<typeof engagementWithTeam>[1] = {},
+  options: Parameters<typeof setUpEngagementWithTeam>[1] = {},
 ) {
-  const office = await engagementWithTeam(t, options)
+  const office = await setUpEngagementWithTeam(t, options)
   const {deps, head, aide, aideId, address: path, base, engagement} = office
   const matrix = `${path}/matrix`
   const rows = () => readMatrixRows(head, matrix)

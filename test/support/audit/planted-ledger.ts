@@ -45,7 +45,7 @@ function cleanRows(count: number): Payment[] {
  * Generates a payment ledger with deliberate anomalies. For each analytical test, the returned `planted` lists the
  * groups of row numbers that the test must flag. `count` must be a multiple of 20,000.
  */
-export function plantedLedger(count = 20_000) {
+export function generateLedgerWithAnomalies(count = 20_000) {
   const rows = cleanRows(count)
   const planted: Partial<Record<TestKind, number[][]>> = {}
   const row = (at: number) => rows[at] as Payment

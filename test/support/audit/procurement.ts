@@ -13,7 +13,7 @@ export const egpHeadings2568 =
 
 type Contract = {name: string; seller: string; baht: number; district?: string; project?: number; ceiling?: number}
 
-export const egpRow = (
+export const buildProcurementExportRow = (
   {name, seller, baht, district = 'ดอนตาล', project = baht, ceiling = project}: Contract,
   at: number,
 ) =>

@@ -136,7 +136,7 @@ export async function openTestEngagement(
 type Options = {today?: string; alone?: boolean}
 
 /** An audit unit of a chief and an auditor (or of the chief alone), and an engagement with them as its team. */
-export async function engagementWithTeam(t: ExecutionContext, {today, alone = false}: Options = {}) {
+export async function setUpEngagementWithTeam(t: ExecutionContext, {today, alone = false}: Options = {}) {
   const deps = await testDeps(t, today ? {today} : {})
   const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')

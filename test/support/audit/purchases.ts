@@ -6,7 +6,7 @@ import {
   type ApprovalKind,
   type ApprovalRequest,
   type ApprovalResult,
-  proposerActions,
+  approvalSubmitterPermissions,
   type RouteTemplate,
 } from '#services/approvals'
 import type {RouteStep} from '#services/approvals/approval-request.ts'
@@ -54,7 +54,7 @@ export function createFakePurchases(routes: ApprovalKind['routes'] = usualRoutes
       name: 'purchases',
       // Only a purchase's submitter and the `colleagues` get the submitter's permissions.
       abilities: ({actor, allow}) =>
-        allow(proposerActions, 'Decision', {
+        allow(approvalSubmitterPermissions, 'Decision', {
           subject: 'Purchase',
           ...(!colleagues.includes(actor.accountId ?? '') && {proposedBy: actor.accountId}),
         }),

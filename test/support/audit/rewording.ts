@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {printedText, reword} from '../services/wording.ts'
+import {printedText, submitEditedWording} from '../services/wording.ts'
 import type {Staff} from './audit-office.ts'
 
 /** Returns the address of the wording editor to which a page links. */
@@ -15,7 +15,7 @@ export async function findWordingEditorLink({client}: Staff, page: string): Prom
  * `other` is denied access and that the printed draft has the sentence.
  * @returns A function that asserts that the issued document has the sentence and can no longer be edited.
  */
-export async function rewordAs(
+export async function editWordingAndAssertAccess(
   t: ExecutionContext,
   author: Staff,
   other: Staff,
@@ -25,7 +25,11 @@ export async function rewordAs(
   const sentence = `ข้อความเพิ่มเติมของ ${editor.split('/')[2]} เท่านั้น`
   const assertPrinted = async () => t.true((await printedText(author.client, print)).includes(sentence), print)
   t.true([403, 404].includes((await other.client.get(editor)).status), editor)
-  t.is((await reword(author.client, editor, (text) => text.replace('\n', `\n${sentence}\n`))).status, 303, editor)
+  t.is(
+    (await submitEditedWording(author.client, editor, (text) => text.replace('\n', `\n${sentence}\n`))).status,
+    303,
+    editor,
+  )
   await assertPrinted()
   return async () => {
     await assertPrinted()

@@ -20,7 +20,7 @@ export const schedule2571Path = '/audit/schedule?year=2571'
  * Sets up an opened engagement that is planned for November and December 2570, and two auditors who can be scheduled
  * for it.
  */
-export async function engagementToSchedule(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpUnscheduledEngagement(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await setUpOpenedEngagement(t, options)
   const {chief, auditor, engagement} = office
   const own = async (who: typeof chief) => who.caller.actor.officialId ?? ''
@@ -73,7 +73,7 @@ const subjects = [
 ]
 
 /** An approved plan for 2571 of which nothing is scheduled: each item has two auditors and two months, unless `more` says otherwise. */
-export async function yearToSchedule(
+export async function setUpUnscheduledAuditPlan(
   t: ExecutionContext,
   size: {items: number; auditors: number},
   more: (at: number, agency: string) => Record<string, string | string[]> = () => ({}),

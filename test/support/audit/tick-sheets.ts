@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {ledgerInFieldwork} from './analysis.ts'
+import {setUpEngagementWithLedger} from './analysis.ts'
 
 /** 200 payments: one very large, one negative. */
 export const samplePayments = Array.from({length: 200}, (_, at) => ({
@@ -21,12 +21,12 @@ export const tickSheetSetupInput = {
  * Sets up a working paper with a sample of five items and its sample test sheet. `source` says whether the sample is
  * drawn in the paper or from a ledger.
  */
-export async function paperWithTickSheet(
+export async function setUpWorkingPaperWithSampleTests(
   t: ExecutionContext,
   source: 'paper' | 'ledger',
   more: Record<string, string> = {},
 ) {
-  const office = await ledgerInFieldwork(t, 'payments', samplePayments)
+  const office = await setUpEngagementWithLedger(t, 'payments', samplePayments)
   const {auditor, address, read} = office
   const paper = await office.paper()
   const send = async (path: string, fields: Record<string, string> = {}) =>

@@ -9,7 +9,7 @@ export const listNextStepKinds = (page: Page): string[] => kindsOf(page.next)
 export const listOfferedStepKinds = (page: Page): string[] => kindsOf([...page.next, ...page.otherWays])
 
 /** Returns the panels in one area of a docket's page as a JSON string. */
-export const docketPanelsText = (page: Page, place: keyof Page['sections']): string =>
+export const stringifyDocketPanels = (page: Page, place: keyof Page['sections']): string =>
   JSON.stringify(page.sections[place])
 
 export const acceptedScreeningInput = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'คำร้องชัดเจน'}
@@ -20,7 +20,7 @@ export const provincialPostInput = {personnelType: 'ข้าราชการ'
  * Sets up the test office for complaint cases (see `docketOffice`). Adds the function `open`, which creates a case
  * whose complaint has already passed initial screening.
  */
-export async function screeningOffice(t: ExecutionContext) {
+export async function setUpComplaintScreeningOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   async function open(...args: Parameters<typeof office.docket>) {
     const docket = await office.docket(...args)

@@ -6,7 +6,7 @@ import {auditOffice, type Staff} from './audit-office.ts'
 import {approveInput, postAccepted, readPageJson} from './audit-plans.ts'
 
 /** An audit unit whose records begin with fiscal year 2570. */
-export async function yearlyOffice(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpAuditUnitForYearlyDuties(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   await setRecordsBeginDate(office.deps, 'records.audit', '2026-10-01')
   const auditorId = office.auditor.caller.actor.officialId ?? ''

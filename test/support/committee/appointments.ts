@@ -5,7 +5,7 @@ import {committeeWithMembers} from './meetings.ts'
 type Fields = Record<string, string | string[]>
 
 /** A committee without members, whose secretary appoints people and ends memberships through the forms. */
-export async function emptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommittee') {
+export async function setUpEmptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommittee') {
   const {deps, committeeId, secretary: owner} = await committeeWithMembers(t, {kind, members: 0})
   const path = `/committees/${committeeId}`
   let count = 0

@@ -8,7 +8,11 @@ export const treasury = 'สำนักงานคลังจังหวั�
 export const resolutionTaskInput = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasury, dueOn: '29/1/2570'}
 
 /** Sets up an ended meeting with one resolution, and accounts for the treasury's head and contact. */
-export async function resolvedMeeting(t: ExecutionContext, more: Record<string, string> = {}, kind?: string) {
+export async function setUpMeetingWithResolution(
+  t: ExecutionContext,
+  more: Record<string, string> = {},
+  kind?: string,
+) {
   const office = await meetingCalledForToday(t, {items: [agendaItemInput({kind: '', ...more})], ...(kind && {kind})})
   const {deps, secretary, meeting, nobody, committeeId} = office
   const item = office.items[0] ?? ''

@@ -6,7 +6,7 @@ import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from './meetin
 export const motionText = 'อนุมัติให้ย้ายนายดำ'
 
 /** Sets up a meeting of six members whose notice has been sent, with a clock that the test controls. */
-export async function meetingWithClock(
+export async function setUpMeetingWithManualClock(
   t: ExecutionContext,
   items = [agendaItemInput({proposal: motionText})],
   there = 6,
@@ -48,7 +48,7 @@ export async function meetingWithClock(
  * Records the meeting's resolution to approve the previous minutes with corrections. The resolution alone does not mark
  * those minutes as confirmed: that remains a separate step.
  */
-export async function confirmWithCorrections(
+export async function approveMinutesWithCorrections(
   t: ExecutionContext,
   secretary: Parameters<typeof postAcceptedForm>[1],
   meeting: string,

@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {person} from '../people.ts'
-import {seededUnits} from '../personnel/units.ts'
+import {seedTestUnits} from '../personnel/units.ts'
 import {insertTestCommittee, insertTestMember} from './committees.ts'
 
 export type Member = {id: string; accountId: string; name: string; client: Client}
@@ -15,7 +15,7 @@ export async function committeeWithMembers(
   {kind = 'ocsc-subcommittee', members = 5, today = '2027-01-15'} = {},
 ) {
   const deps = await testDeps(t, {today})
-  const {units} = await seededUnits(deps)
+  const {units} = await seedTestUnits(deps)
   const unitId = units.find(({kind: each}) => each === 'province')?.id ?? units[0]?.id ?? ''
   const client = await serve(t, deps)
   const secretary = await person(deps, {roles: ['committee-secretary'], unitId, name: 'นางเลขา ถนัดจด'})

@@ -3,7 +3,7 @@ import type {Client} from '../app.ts'
 import {agendaItemInput, committeeWithMembers, type Member, postAcceptedForm} from './meetings.ts'
 
 /** A meeting of five members, called for ten days from now, with an open and a secret item. */
-export async function comingMeeting(t: ExecutionContext) {
+export async function setUpUpcomingMeeting(t: ExecutionContext) {
   const office = await committeeWithMembers(t)
   const {secretary, committeeId} = office
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
@@ -26,5 +26,5 @@ export async function readPanelModel(client: Client, path: string, view: string)
   return [...panels, ...brought].find((panel) => panel.view.endsWith(view))?.model
 }
 
-export const isTextOnToday = async (client: Client, label: string): Promise<boolean> =>
+export const isTextOnTodayPage = async (client: Client, label: string): Promise<boolean> =>
   (await client.get('/')).text.includes(label)

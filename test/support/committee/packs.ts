@@ -19,7 +19,7 @@ export async function attachItemEnclosures(
  * Sets up a meeting whose notice has been sent, with three agenda items and their enclosures. The second item is
  * secret, and concerns the member who is returned as `recused`.
  */
-export async function meetingWithPack(t: ExecutionContext) {
+export async function setUpMeetingWithEnclosures(t: ExecutionContext) {
   const office = await committeeWithMembers(t, {members: 4})
   const {secretary, committeeId} = office
   const [chair, member, recused] = office.members as [Member, Member, Member]

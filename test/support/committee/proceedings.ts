@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {meetingWithClock} from './meeting-room.ts'
+import {setUpMeetingWithManualClock} from './meeting-room.ts'
 import {agendaItemInput} from './meetings.ts'
 
 export type ProceedingsFields = Record<string, string | string[]>
@@ -31,16 +31,19 @@ export async function readProceedingsDefaults(client: Client, meeting: string): 
 }
 
 /** A meeting of six members that was held on 15 January 2570. It is a week later, and nothing is recorded yet. */
-export async function meetingTypedLater(
+export async function setUpUnrecordedPastMeeting(
   t: ExecutionContext,
   agenda = [agendaItemInput(), agendaItemInput(), agendaItemInput()],
 ) {
-  const office = await meetingWithClock(t, agenda, 0)
+  const office = await setUpMeetingWithManualClock(t, agenda, 0)
   await office.continueOn('2027-01-22')
-  return {...office, ...proceedingsFormActions(t, office)}
+  return {...office, ...createProceedingsFormActions(t, office)}
 }
 
-export function proceedingsFormActions(t: ExecutionContext, office: Awaited<ReturnType<typeof meetingWithClock>>) {
+export function createProceedingsFormActions(
+  t: ExecutionContext,
+  office: Awaited<ReturnType<typeof setUpMeetingWithManualClock>>,
+) {
   const {secretary, meeting, members, items} = office
   const submit = async (typed: ProceedingsFields, client = secretary) =>
     client.post(`${meeting}/proceedings`, {...(await readProceedingsDefaults(client, meeting)), ...typed})

@@ -1,12 +1,12 @@
 import type {Deps} from '#core'
-import {lawNumbers, loadRules, runComplianceCheck} from '#modules/compliance'
+import {lawNumbers, loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
 import {splitByOccurrence} from '#modules/compliance/occurrences.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import type {Client} from '../app.ts'
 
 /** Evaluates a rule against the current records as of each date, and returns the outcomes. */
 export async function evaluateRuleOnDays(deps: Deps, rule: string, ...days: string[]): Promise<string[]> {
-  const loaded = loadRules(deps).rules.get(rule)!
+  const loaded = loadBuiltInRuleCatalogue(deps).rules.get(rule)!
   const {name} = loaded.subject
   const all = listRuleSubjects(deps.modules)
   const ruleSubject = all.find(({duty}) => duty?.rule === rule) ?? all.find(({subject}) => subject.name === name)!

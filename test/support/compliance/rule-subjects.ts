@@ -4,7 +4,10 @@ import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.t
 import type {FindingTable} from '#modules/audit/follow-up/finding/tables.ts'
 import type {AuditRecordedColumns} from '#modules/audit/tables.ts'
 
-export const recordedColumns: AuditRecordedColumns = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ผู้ทดสอบ'}
+export const testRecordedByColumns: AuditRecordedColumns = {
+  recordedAt: '2026-10-01T02:00:00.000Z',
+  recordedByName: 'ผู้ทดสอบ',
+}
 
 /** The audit unit, its province, and the audited agency. */
 export type AuditUnitIds = {unitId: string; provinceId: string; agencyId: string}
@@ -54,7 +57,7 @@ export async function insertTestEngagement(
     atReport: null,
     endedOn: null,
     destroyedOn: null,
-    ...recordedColumns,
+    ...testRecordedByColumns,
     version: 1,
     ...own,
   }
@@ -86,7 +89,7 @@ export async function insertTestFinding(
     issuedOn: '2026-12-01',
     closureVerified: 0,
     ...{percent: null, doneAwaitsHeadOn: null, doneReportedOn: null, extensionAskedOn: null, verifiedOn: null},
-    ...recordedColumns,
+    ...testRecordedByColumns,
     version: 1,
     ...own,
   }

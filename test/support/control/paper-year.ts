@@ -18,7 +18,7 @@ export const riskResultInput = {progress: 'done', progressWords: 'ดำเน�
 /**
  * Sets up an office on 1 December 2026 whose governor signs on paper, with an empty draft of the risk plan for 2570.
  */
-export async function controlOfficeOnPaper(t: ExecutionContext) {
+export async function setUpRiskPlanForPaperSigning(t: ExecutionContext) {
   const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-01'}))
   const {deps, secretary, send} = office
   const owner = secretary.client

@@ -9,9 +9,9 @@ import {demo as storeExampleSettings} from '../../../src/example/settings.ts'
 import {type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {person} from '../people.ts'
-import {seededUnits} from '../personnel/units.ts'
+import {seedTestUnits} from '../personnel/units.ts'
 
-export const villager: PetitionerIdentity = {
+export const samplePetitioner: PetitionerIdentity = {
   name: 'นางบัวลา ผาสุข',
   address: '12 หมู่ 3',
   phone: '081-000-0012',
@@ -36,7 +36,7 @@ const usual = {
 /** A province with its Damrongtham centre, and the contact of one district. */
 export async function centreOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const district = named('ที่ทำการปกครองอำเภอดอนตาล').id
   const nobody = await serve(t, deps)
@@ -50,7 +50,7 @@ export async function centreOffice(t: ExecutionContext) {
   const contact = await as('centre-contact', district)
 
   /** Registers a petition by calling the action directly, without submitting the HTTP form. */
-  async function matter(entry: Partial<NewMatter> = {}, identity: PetitionerIdentity | null = villager) {
+  async function matter(entry: Partial<NewMatter> = {}, identity: PetitionerIdentity | null = samplePetitioner) {
     const {matter: row, code} = await bySystem((tx) =>
       createMatter(tx, deps, {unitId: province, ...usual, ...entry}, {identity}),
     )

@@ -9,7 +9,7 @@ type Office = {deps: Deps; province: string}
 const officerOf = (deps: Deps, {province}: Office) => person(deps, {roles: ['centre-officer'], unitId: province})
 
 /** Serves an existing test office with the clock set to `today`, and returns a client for a centre officer. */
-export async function centreOfficeOnDay(t: ExecutionContext, office: Office, today: string) {
+export async function serveCentreOfficeOnDate(t: ExecutionContext, office: Office, today: string) {
   const deps = depsWithDatabase(office.deps.db, {today, keys: office.deps.keys})
   return {deps, officer: (await serve(t, deps)).as((await officerOf(deps, office)).cookie)}
 }

@@ -9,7 +9,7 @@ export const referralLetterInput = {title: 'ถนนเข้าหมู่บ
 type Fields = Record<string, string>
 
 /** Sets up a Damrongtham centre with functions for Service Link referrals. `on` changes the current date. */
-export async function linkOffice(t: ExecutionContext) {
+export async function setUpReferralOffice(t: ExecutionContext) {
   const office = await centreOffice(t)
   const {deps, officer, chief, district} = office
   const on = (day: string) => Object.assign(deps.clock, {today: () => day})

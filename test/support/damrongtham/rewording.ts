@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../client.ts'
-import {pdfNamed} from '../services/stored-files.ts'
-import {printedText, reword} from '../services/wording.ts'
+import {buildNamedPdfUpload} from '../services/stored-files.ts'
+import {printedText, submitEditedWording} from '../services/wording.ts'
 
 export const addedLetterSentence = 'ติดต่อสอบถามได้ในเวลาราชการ'
 
@@ -9,7 +9,7 @@ export const addedLetterSentence = 'ติดต่อสอบถามได�
  * Returns test functions with which `author` edits a letter's wording and records its document number. `reader` is a
  * user who may read the letters, and must be denied access to the editor.
  */
-export function letterRewordingSteps(t: ExecutionContext, author: Client, reader: Client) {
+export function createLetterEditingActions(t: ExecutionContext, author: Client, reader: Client) {
   let count = 900
 
   async function linkOn(page: string, part: string): Promise<string> {
@@ -22,7 +22,7 @@ export function letterRewordingSteps(t: ExecutionContext, author: Client, reader
   async function addSentence(page: string, part = '/wording'): Promise<string> {
     const editor = await linkOn(page, part)
     t.true([403, 404].includes((await reader.get(editor)).status), editor)
-    t.is((await reword(author, editor, (text) => `${text}\n${addedLetterSentence}`)).status, 303, editor)
+    t.is((await submitEditedWording(author, editor, (text) => `${text}\n${addedLetterSentence}`)).status, 303, editor)
     return editor
   }
 
@@ -32,7 +32,7 @@ export function letterRewordingSteps(t: ExecutionContext, author: Client, reader
     const form = await linkOn(print, '/originals/')
     const letter = `มห 0017.1/${++count}`
     const fields = {letter, signedOn: '15/1/2570', version: '0'}
-    t.is((await author.upload(form, fields, pdfNamed('signed.pdf', 'scan'))).status, 303, form)
+    t.is((await author.upload(form, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303, form)
     const printed = await printedText(author, print)
     t.regex(printed, new RegExp(`${letter}.*${addedLetterSentence}.*ผู้ว่าราชการจังหวัด`, 's'))
     t.notRegex(printed, /ปฏิบัติราชการแทน|หนังสือฉบับที่สอง|\.{5}/)

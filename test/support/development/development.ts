@@ -3,10 +3,10 @@ import type {Client} from '../app.ts'
 import {postAcceptedForm} from '../committee/meetings.ts'
 import {
   appraisalIndicatorInput,
-  appraisalOffice,
   loadOfficialAppraisal,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
+  setUpAppraisalOffice,
   uniformLevelsInput,
 } from '../performance/appraisals.ts'
 
@@ -17,10 +17,10 @@ export const developmentRootPath = '/duties/development'
  * Sets up an office on 5 April 2570 with one reviewed appraisal. The official scored low in teamwork, and has entered
  * one development need.
  */
-export async function appraisedOffice(t: ExecutionContext) {
-  const office = await appraisalOffice(t)
+export async function setUpOfficeWithReviewedAppraisal(t: ExecutionContext) {
+  const office = await setUpAppraisalOffice(t)
   const {deps, head, official, governor, hr} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
   await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   await postAcceptedForm(t, official.client, `${path}/development`, {

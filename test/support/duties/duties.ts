@@ -9,16 +9,16 @@ import {serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {tempFolder} from '../folder.ts'
 import {person} from '../people.ts'
-import {seededUnits} from '../personnel/units.ts'
+import {seedTestUnits} from '../personnel/units.ts'
 
 /**
  * Sets up a province with an HR officer, an agency's head, and a data folder for the office's own lists of duty items.
  */
-export async function dutyOffice(t: ExecutionContext) {
+export async function setUpYearlyDutiesOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const dataDir = tempFolder(t)
   deps.config = {...deps.config, dataDir}
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const agency = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)

@@ -35,7 +35,7 @@ export async function postDisclosureLink(hr: Client, itemPath: string, url = 'ht
  * Adds an anti-corruption measure, which makes the year's plan ready to publish. If `fields` has a `result`, the report
  * is ready too.
  */
-export const addMeasure = (hr: Client, fields: object = {}, year = 2570) =>
+export const addAntiCorruptionMeasure = (hr: Client, fields: object = {}, year = 2570) =>
   hr.postJson(`/duties/measures/new?year=${year}`, {
     plan: 'anti-corruption',
     title: 'อบรมเรื่องผลประโยชน์ทับซ้อน',

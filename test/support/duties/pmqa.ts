@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import type {Client} from '../app.ts'
 import {postExpectingRedirect} from '../performance/agreements.ts'
-import {dutyOffice} from './duties.ts'
+import {setUpYearlyDutiesOffice} from './duties.ts'
 
 type Fields = Record<string, string | string[]>
 
@@ -17,8 +17,8 @@ export const readPmqaPanel = async (client: Client, path: string) =>
 /**
  * Sets up a PMQA year with its profile. The office has confirmed the built-in item list, unless `isConfirmed` is false.
  */
-export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConfirmed = true} = {}) {
-  const office = await dutyOffice(t)
+export async function setUpPmqaYear(t: ExecutionContext, fiscalYear = 2570, {isConfirmed = true} = {}) {
+  const office = await setUpYearlyDutiesOffice(t)
   const {deps, hr, bySystem} = office
   const year = await office.year('pmqa', fiscalYear)
   const governor = await office.as('governor')

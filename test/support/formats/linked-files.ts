@@ -38,7 +38,7 @@ const namespaces = [
 ].join(' ')
 
 export const odfXml = (root: string, content: string) => `<${root} ${namespaces}>${content}</${root}>`
-export const contentXml = (kind: string, body: string, styles = '') =>
+export const buildOdfContentXml = (kind: string, body: string, styles = '') =>
   odfXml(
     'office:document-content',
     `<office:automatic-styles>${styles}</office:automatic-styles><office:body><office:${kind}>${body}</office:${kind}></office:body>`,
@@ -52,7 +52,7 @@ export function buildOdfFile(kind: string, body: string, {styles = '', parts = {
   const mediaType = (name: string) => `application/vnd.oasis.opendocument.${name}`
   const entry = (path: string, type = '') =>
     `<manifest:file-entry manifest:full-path="${path}" manifest:media-type="${type}"/>`
-  const content = {'content.xml': contentXml(kind, body, styles), 'Pictures/own.png': embeddedPicture, ...parts}
+  const content = {'content.xml': buildOdfContentXml(kind, body, styles), 'Pictures/own.png': embeddedPicture, ...parts}
   const entries = [
     entry('/', mediaType(kind)),
     entry('Object 1/', mediaType(objectKind)),
@@ -77,9 +77,9 @@ export const svgWithLinkedImage = (address: string) =>
 
 const background = (address: string) =>
   `<style:style style:name="P" style:family="paragraph"><style:paragraph-properties><style:background-image xlink:href="${address}"/></style:paragraph-properties></style:style>`
-export const textWithBackground = (address: string) =>
+export const buildOdtWithLinkedBackground = (address: string) =>
   buildOdfFile('text', odfParagraph(), {styles: background(address)})
-export const textWithPicture = (picture: string | Buffer) =>
+export const buildOdtWithPicture = (picture: string | Buffer) =>
   buildOdfFile('text', odfParagraph(odfImage('Pictures/other.png')), {parts: {'Pictures/other.png': picture}})
 
 /** Replaces or adds parts of a zip file. */
@@ -89,7 +89,7 @@ export async function editZipParts(file: Buffer, edits: Record<string, (text: st
   return zipParts(parts)
 }
 
-export const wordWithPicture = (data: Buffer = embeddedPicture) =>
+export const buildWordFileWithPicture = (data: Buffer = embeddedPicture) =>
   buildTestWordFile(
     new Paragraph({
       children: [new TextRun('Own words'), new ImageRun({type: 'png', data, transformation: {width: 99, height: 99}})],
@@ -110,7 +110,7 @@ export const addRelationship =
       `<Relationship Id="added" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/${type}" Target="${target}" TargetMode="${mode}"/>$&`,
     )
 
-export function compoundFile(streams: Record<string, Buffer>): Buffer {
+export function buildOleCompoundFile(streams: Record<string, Buffer>): Buffer {
   const container = CFB.utils.cfb_new()
   for (const [name, stream] of Object.entries(streams)) CFB.utils.cfb_add(container, name, stream)
   return CFB.write(container, {type: 'buffer'})
@@ -122,14 +122,14 @@ export function compoundFile(streams: Record<string, Buffer>): Buffer {
  */
 export async function filesWithLinkedPicture(address: string): Promise<Record<string, Buffer>> {
   const svg = Buffer.from(svgWithLinkedImage(address))
-  const content = contentXml('text', odfParagraph(), background(address))
+  const content = buildOdfContentXml('text', odfParagraph(), background(address))
   const linkedWord = async (type: string) =>
-    editZipParts(await wordWithPicture(), {
+    editZipParts(await buildWordFileWithPicture(), {
       'word/document.xml': (xml) => xml.replace(/r:embed="[^"]*"/, ' r:link="added"'),
       'word/_rels/document.xml.rels': addRelationship(type, address),
     })
   return {
-    'background.odt': await textWithBackground(address),
+    'background.odt': await buildOdtWithLinkedBackground(address),
     'utf-16.odt': await buildOdfFile('text', '', {parts: {'content.xml': Buffer.from(`\ufeff${content}`, 'utf16le')}}),
     'bullet.odt': await buildOdfFile(
       'text',
@@ -145,9 +145,11 @@ export async function filesWithLinkedPicture(address: string): Promise<Record<st
         parts: {'Object 1/content.xml': content},
       },
     ),
-    'svg.odt': await textWithPicture(svg),
-    'compressed-svg.odt': await textWithPicture(gzipSync(svg)),
-    'svg-in-svg.odt': await textWithPicture(svgWithLinkedImage(`data:image/svg+xml;base64,${svg.toString('base64')}`)),
+    'svg.odt': await buildOdtWithPicture(svg),
+    'compressed-svg.odt': await buildOdtWithPicture(gzipSync(svg)),
+    'svg-in-svg.odt': await buildOdtWithPicture(
+      svgWithLinkedImage(`data:image/svg+xml;base64,${svg.toString('base64')}`),
+    ),
     'inline-svg.odt': await buildOdfFile(
       'text',
       odfParagraph(
@@ -157,6 +159,6 @@ export async function filesWithLinkedPicture(address: string): Promise<Record<st
     'picture.ods': await buildOdfFile('spreadsheet', odfSheet(odfImage(address))),
     'picture.docx': await linkedWord('image'),
     'hyperlink-as-picture.docx': await linkedWord('hyperlink'),
-    'svg.docx': await wordWithPicture(svg),
+    'svg.docx': await buildWordFileWithPicture(svg),
   }
 }

@@ -9,7 +9,8 @@ import {DeletedTextRun, Document, Packer, Paragraph} from 'docx'
 export const buildTestWordFile = (...children: Paragraph[]) => Packer.toBuffer(new Document({sections: [{children}]}))
 
 const deletion = {text: '500', id: 1, author: 'ก', date: '2027-01-03T00:00:00Z'}
-export const wordWithTrackedChange = () => buildTestWordFile(new Paragraph({children: [new DeletedTextRun(deletion)]}))
+export const buildWordFileWithTrackedChange = () =>
+  buildTestWordFile(new Paragraph({children: [new DeletedTextRun(deletion)]}))
 
 /** Builds a spreadsheet cell with the date 3 January 2027 in the number format `z`. */
 export const dateCellWithFormat = (z: string): CellObject => ({t: 'n', v: 46390, z})

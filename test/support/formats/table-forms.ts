@@ -6,7 +6,8 @@ import {parseSheets} from '#lib/sheets/parse'
 import {daysBetween, thaiDigits} from '#thai'
 
 /** Reads one of the sample spreadsheets in `test/forms`. */
-export const formFile = (name: string): Buffer => readFileSync(new URL(`../../forms/${name}`, import.meta.url))
+export const readSampleSpreadsheet = (name: string): Buffer =>
+  readFileSync(new URL(`../../forms/${name}`, import.meta.url))
 
 export type CleanTable = {headings: string[]; rows: Cell[][]}
 

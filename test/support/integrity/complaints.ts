@@ -19,7 +19,7 @@ const visitIn = (answer: TestResponse) =>
 /**
  * Sets up the office of `docketOffice` with its public complaint portal open, and a stopped clock that `pass` advances.
  */
-export async function officeWithComplaintPortal(t: ExecutionContext) {
+export async function setUpComplaintPortal(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, bySystem, nobody} = office
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}

@@ -3,7 +3,7 @@ import {type Role, type Tx, transact} from '#core'
 import type {DocketStepDetails, DocketStepName} from '#modules/integrity/docket/details.ts'
 import {createDocket, type NewDocket} from '#modules/integrity/docket/docket.actions.ts'
 import {docketPath, newStepPath} from '#modules/integrity/docket/docket.ts'
-import {assignDocketDuty} from '#modules/integrity/docket/guard.ts'
+import {assignPersonToDocket} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
@@ -13,7 +13,7 @@ import {consoleCaller} from '../console.ts'
 import {scan, signer} from '../moving-in/case.ts'
 import {person} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
-import {seededUnits} from '../personnel/units.ts'
+import {seedTestUnits} from '../personnel/units.ts'
 
 type Fields = Record<string, string | string[]>
 
@@ -29,7 +29,7 @@ export const listInvalidFields = (answer: TestResponse): string[] => Object.keys
  */
 export async function docketOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)
@@ -57,7 +57,7 @@ export async function docketOffice(t: ExecutionContext) {
       const held = await loadOfficialPositionsOnDate(tx.db, ids, tx.today)
       const people = held.map((who) => ({...who, administration: who.administration ?? 'provincial'}))
       const begun = await createDocket(tx, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
-      await assignDocketDuty(tx, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
+      await assignPersonToDocket(tx, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
       return begun
     })
     const {id, reference} = docket

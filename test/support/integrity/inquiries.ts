@@ -19,7 +19,7 @@ export const inquiryReportInput = {found: 'มีการรับเงิน�
 const usualNames = {chair: 'ประธาน เที่ยงธรรม', lawyer: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
 
 /** The office of `docketOffice`, with three officials fit to be an inquiry committee. */
-export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
+export async function setUpDisciplinaryInquiryOffice(t: ExecutionContext, names = usualNames) {
   const office = await docketOffice(t)
   const {deps, colleague, bySystem, officer} = office
   const chair = await colleague(names.chair, [], {positionLevel: 'ชำนาญการพิเศษ'})

@@ -12,7 +12,7 @@ import {scan, signer} from '../moving-in/case.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../personnel/comparison.ts'
 import {appealRulingInput, offenceInput, reprimandInput} from '../services/disciplinary-decisions.ts'
 import {readPrefilledFields} from './docket-corrections.ts'
-import {chargeInput, inquiryOffice, inquiryReportInput} from './inquiries.ts'
+import {chargeInput, inquiryReportInput, setUpDisciplinaryInquiryOffice} from './inquiries.ts'
 import {resolveWildcardAnswers} from './step-stories.ts'
 
 /** A step type with its form values. The value `*` selects every option, and `?` the first option. */
@@ -38,7 +38,7 @@ export const inquiryAppointmentSteps: CaseStep[] = [
   ['chair-informed'],
   ['order-served', {way: 'hand'}],
 ]
-export const hearingCaseSteps = (section = chargeInput.section): CaseStep[] => [
+export const buildHearingSteps = (section = chargeInput.section): CaseStep[] => [
   meetingCaseStep,
   meetingCaseStep,
   ['charged', {...chargeInput, section}],
@@ -61,8 +61,8 @@ export const reprimandCaseSteps: CaseStep[] = [
  * Creates a case that was received on 1 October 2026, and records `steps` from paper. Steps are dated 2 November 2026,
  * unless a date is given.
  */
-export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: Partial<NewDocket> = {}) {
-  const office = await inquiryOffice(t)
+export async function setUpCaseSignedOnPaper(t: ExecutionContext, steps: CaseStep[], entry: Partial<NewDocket> = {}) {
+  const office = await setUpDisciplinaryInquiryOffice(t)
   const docket = await office.docket(entry)
   const owner = office.officer
   let number = 2000

@@ -13,7 +13,7 @@ import {
 } from '../performance/appraisals.ts'
 
 /** The province's screening committee, which met on the test's day, its secretary, and a member with an account. */
-export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}: AppraisalOffice) {
+export async function setUpAppraisalScreeningCommittee(t: ExecutionContext, {deps, nobody, id}: AppraisalOffice) {
   const unitId = id(provinceName)
   const name = 'คณะกรรมการกลั่นกรองผลการประเมินจังหวัดมุกดาหาร'
   const committeeId = await insertTestCommittee(deps, unitId, {kind: 'screening', name})

@@ -8,7 +8,7 @@ export const dismissComplaintInput = {end: 'closed', words: 'ไม่มีข�
 /**
  * Enters a complaint as HR. The chief auditor manages the case if it is against the head of HR, and otherwise HR does.
  */
-export async function openFourAccountCase(
+export async function openComplaintInMinimalOffice(
   office: FourAccountOffice,
   against: {name: string},
   typed: Record<string, string> = {},

@@ -1,11 +1,11 @@
 import type {Client} from '../app.ts'
-import {approvedOnPaper, scan, submitWithScan} from '../audit/audit-paper.ts'
+import {paperApprovalInput, scan, submitWithScan} from '../audit/audit-paper.ts'
 
 export const buildCsvUploads = (lines: string[]) => [
   {field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(lines.join('\n'))},
 ]
 
-export const findingHeadings =
+export const findingImportCsvHeader =
   'หน่วยรับตรวจ,ข้อตรวจพบ,เลขที่หนังสือ,วันที่แจ้ง,สภาพที่พบ,ข้อเสนอแนะ,ระดับความสำคัญ,กำหนดแล้วเสร็จ,วันที่ชี้แจง,วันที่ติดตามล่าสุด,ผลการติดตาม'
 
 export const planItemCsvLines = (agency: string) => [
@@ -21,7 +21,7 @@ export const earlierFindingCsvLines = (agency: string) =>
       `${agency},ใบสำคัญไม่ครบ เรื่องที่ ${at + 1},ยส 0017.5/20,15/6/2569,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,30/6/2569,15/12/2569,กำลังแก้ไข`,
   )
 
-export const fieldworkFromPaperInput = {
+export const pastFieldworkStartInput = {
   scope: 'การเบิกจ่ายปีงบประมาณ 2569',
   notifiedOn: '26/10/2569',
   noticeLetter: 'ยส 0017.5/50',
@@ -44,12 +44,12 @@ export async function enterExistingAuditWork(chief: Client, agency: string) {
   const plan = await accepted(chief.post('/audit/plans', {year: '2570'}))
   const items = buildCsvUploads(planItemCsvLines(agency))
   await accepted(submitWithScan(chief, `${plan}/import`, {}, items))
-  await accepted(submitWithScan(chief, `${plan}/from-paper`, {...approvedOnPaper, riskAssessedOn: '20/8/2569'}))
+  await accepted(submitWithScan(chief, `${plan}/from-paper`, {...paperApprovalInput, riskAssessedOn: '20/8/2569'}))
   const opening = /action="(\/audit\/engagements\/planned\/\w+)"/.exec((await chief.get('/audit/engagements')).text)
   const engagement = await accepted(chief.post(opening?.[1] ?? '', {}))
   const underWay = {
     leadId: (await chief.getJson('/audit/auditors')).json().items[0].id,
-    ...fieldworkFromPaperInput,
+    ...pastFieldworkStartInput,
   }
   await accepted(submitWithScan(chief, `${engagement}/from-paper`, underWay, [scan]))
   await accepted(
@@ -57,7 +57,7 @@ export async function enterExistingAuditWork(chief: Client, agency: string) {
       chief,
       '/audit/findings/import',
       {},
-      buildCsvUploads([findingHeadings, ...earlierFindingCsvLines(agency)]),
+      buildCsvUploads([findingImportCsvHeader, ...earlierFindingCsvLines(agency)]),
     ),
   )
   return {plan, engagement, underWay, items}

@@ -1,5 +1,5 @@
 import type {Client} from '../app.ts'
-import {readLastPaperAct, sendWithScan} from '../performance/paper-rounds.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../performance/paper-rounds.ts'
 import {sampleFileBytes} from '../services/files.ts'
 
 export const indicatorsCsv = [
@@ -30,6 +30,11 @@ export async function enterExistingAgreement(hr: Client, unitId: string) {
   const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: sampleFileBytes.pdf}
   const signed = await sendWithScan(hr, `${path}/from-paper`, {doneOn: '25/10/2569', signer}, [scan])
   const mend = async () =>
-    sendWithScan(hr, (await readLastPaperAct(hr, path)).correct, {doneOn: '15/10/2569', signer, reason: 'พิมพ์วันที่ผิด'}, [])
+    sendWithScan(
+      hr,
+      (await readLastActionSignedOnPaper(hr, path)).correct,
+      {doneOn: '15/10/2569', signer, reason: 'พิมพ์วันที่ผิด'},
+      [],
+    )
   return {path, statuses: [drafted, terms, read, applied, signed].map(({status}) => status), mend}
 }

@@ -20,7 +20,7 @@ export type OfficialWithClient = {id: string; client: Client}
  * A province with HR, a governor and two offices, each with a head and staff, who all have accounts. The day is after
  * the first round of 2570.
  */
-export async function appraisalOffice(t: ExecutionContext, {today = '2027-04-05'} = {}) {
+export async function setUpAppraisalOffice(t: ExecutionContext, {today = '2027-04-05'} = {}) {
   const deps = await testDeps(t, {today})
   const {id} = await insertExampleUnits(deps)
   const nobody = await serve(t, deps)
@@ -46,7 +46,7 @@ export async function appraisalOffice(t: ExecutionContext, {today = '2027-04-05'
   }
 }
 
-export type AppraisalOffice = Awaited<ReturnType<typeof appraisalOffice>>
+export type AppraisalOffice = Awaited<ReturnType<typeof setUpAppraisalOffice>>
 
 /** Runs the planned jobs; the test fails if one of them does. */
 export async function runJobsOrFail(t: ExecutionContext, deps: Deps): Promise<void> {
@@ -59,7 +59,10 @@ export async function runJobsOrFail(t: ExecutionContext, deps: Deps): Promise<vo
  * Announces the officials' first appraisal round of 2570 and creates its forms.
  * @returns The round's path.
  */
-export async function openRound(t: ExecutionContext, {deps, hr, governor, id}: AppraisalOffice): Promise<string> {
+export async function openTestAppraisalRound(
+  t: ExecutionContext,
+  {deps, hr, governor, id}: AppraisalOffice,
+): Promise<string> {
   await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const {items} = (await hr.getJson('/appraisal?year=2570')).json()
   const {href} = items[0]

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 import {postAcceptedForm} from '../committee/meetings.ts'
 import {sampleFileBytes} from '../services/files.ts'
-import {appraisalOffice, provinceName} from './appraisals.ts'
+import {provinceName, setUpAppraisalOffice} from './appraisals.ts'
 
 const scan = {field: 'scans', name: 'ฉบับลงนาม.pdf', bytes: sampleFileBytes.pdf}
 
@@ -13,7 +13,7 @@ export async function sendWithScan(client: Client, path: string, fields: Record<
 }
 
 /** Returns the last action that a record's page lists as signed on paper and entered later. */
-export async function readLastPaperAct(client: Client, path: string) {
+export async function readLastActionSignedOnPaper(client: Client, path: string) {
   const {panels} = (await client.getJson(path)).json()
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts.at(-1)
 }
@@ -21,8 +21,8 @@ export async function readLastPaperAct(client: Client, path: string) {
 export const paperAnnouncementInput = {doneOn: '25/9/2569', paperNumber: '12/2569', signer: 'นายลงนาม ด้วยปากกา'}
 
 /** Sets up the officials' first appraisal round of 2570, to be entered from paper after it has ended. */
-export async function paperRound(t: ExecutionContext, today = '2027-05-20') {
-  const office = await appraisalOffice(t, {today})
+export async function setUpAppraisalRoundOnPaper(t: ExecutionContext, today = '2027-05-20') {
+  const office = await setUpAppraisalOffice(t, {today})
   const {hr, deps, id} = office
   await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const path: string = (await hr.getJson('/appraisal?year=2570')).json().items[0].href

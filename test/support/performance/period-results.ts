@@ -34,7 +34,7 @@ export async function postResultsGrid({client}: Staff, report: string, cells: Re
 }
 
 /** Sets up the office of `agreementOffice` in April of fiscal year 2570, after the first half-year. */
-export async function resultsOffice(t: ExecutionContext) {
+export async function setUpAgreementResultsOffice(t: ExecutionContext) {
   const office = await agreementOffice(t, {today: '2027-04-05'})
   const {hr, deps} = office
   /**

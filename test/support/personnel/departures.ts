@@ -15,7 +15,7 @@ const followJobs = [
   'integrity.guard',
 ]
 
-export const responsibilityHolder = (officialId: string, name = 'นายผู้รับ มอบงาน'): ResponsibilityHolder => ({
+export const buildTestResponsibilityHolder = (officialId: string, name = 'นายผู้รับ มอบงาน'): ResponsibilityHolder => ({
   officialId,
   accountId: null,
   name,

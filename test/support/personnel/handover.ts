@@ -5,7 +5,7 @@ import type {ResponsibilityKind} from '#services/handover'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {type Client, depsWithDatabase, serve} from '../app.ts'
 import {clientForAccountId, person} from '../people.ts'
-import {hrDesk} from './hr-desk.ts'
+import {setUpPersonnelOrderOffice} from './hr-desk.ts'
 import {type Fields, insertOfficialFromForm, prefilledValues} from './official-form.ts'
 
 type ShownRow = {key: string; label: string | null; href: string | null; section: string; problem: string | null}
@@ -16,8 +16,8 @@ type ShownRow = {key: string; label: string | null; href: string | null; section
  * responsibility is stored in the `submission` table, so that a reassignment rolls back with its transaction like real
  * data.
  */
-export async function handoverOffice(t: ExecutionContext, traits: Record<string, object> = {task: {}}) {
-  const desk = await hrDesk(t)
+export async function setUpWorkHandoverOffice(t: ExecutionContext, traits: Record<string, object> = {task: {}}) {
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, official, treasury, province} = desk
   const may = (ability: Ability) => canSome(ability, 'plan', 'ImprovementAction')
   const calls: string[] = []

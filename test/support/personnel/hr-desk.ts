@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../app.ts'
 import {person} from '../people.ts'
 import {type Fields, insertOfficialFromForm, prefilledValues} from './official-form.ts'
-import {seededUnits} from './units.ts'
+import {seedTestUnits} from './units.ts'
 
 export const recordedOrderInput = {
   kind: 'salary',
@@ -21,9 +21,9 @@ export const recordedOrderInput = {
 /**
  * Sets up a province with a head of HR and one treasury official, and functions that record orders through the pages.
  */
-export async function hrDesk(t: ExecutionContext) {
+export async function setUpPersonnelOrderOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const served = await serve(t, deps)

@@ -5,7 +5,7 @@ import {scan} from '../audit/audit-paper.ts'
 import {person} from '../people.ts'
 import {agreementIndicatorInputs, postExpectingRedirect} from '../performance/agreements.ts'
 import {sendWithScan} from '../performance/paper-rounds.ts'
-import {fourAccountOffice} from '../services/four-accounts.ts'
+import {setUpFourAccountOffice} from '../services/four-accounts.ts'
 import {recordedOrderInput} from './hr-desk.ts'
 import {prefilledValues} from './official-form.ts'
 
@@ -22,8 +22,8 @@ export const provinceIssuerInput = {issuer: 'จังหวัดมุกด�
  * on paper. If `untied` is set, the functions use an account that has the HR head's name but is not linked to a
  * personnel file.
  */
-export async function hrPaperOffice(t: ExecutionContext, {untied = false} = {}) {
-  const office = await fourAccountOffice(t)
+export async function setUpHrOfficeForPaperEntry(t: ExecutionContext, {untied = false} = {}) {
+  const office = await setUpFourAccountOffice(t)
   const {deps, hr, nobody, provinceId, treasury, clerk, governor} = office
   const client = untied
     ? nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId, name: hr.name})).cookie)
@@ -81,4 +81,4 @@ export async function hrPaperOffice(t: ExecutionContext, {untied = false} = {}) 
   return {...office, client, page, post, send, order, leave, agreement, round, announce, scores, pen}
 }
 
-export type HrPaperOffice = Awaited<ReturnType<typeof hrPaperOffice>>
+export type HrPaperOffice = Awaited<ReturnType<typeof setUpHrOfficeForPaperEntry>>

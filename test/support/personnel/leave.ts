@@ -4,10 +4,10 @@ import {newId} from '#lib'
 import type {LeaveKind} from '#modules/personnel/leave/leave.ts'
 import type {LeaveTable} from '#modules/personnel/leave/tables.ts'
 import {serve, testDeps} from '../app.ts'
-import {recordedColumns} from '../compliance/rule-subjects.ts'
+import {testRecordedByColumns} from '../compliance/rule-subjects.ts'
 import {person} from '../people.ts'
 import {insertTestOfficial} from './officials.ts'
-import {seededUnits} from './units.ts'
+import {seedTestUnits} from './units.ts'
 
 /** Inserts a leave record without validation, by default approved, and returns its id. */
 export async function insertTestLeave(
@@ -19,7 +19,7 @@ export async function insertTestLeave(
   const id = newId()
   const row = {
     ...{id, officialId, kind, fromDay, toDay, startsAtNoon: 0, endsAtNoon: 0, hasCertificate: 0, cancelFromNoon: 0},
-    ...{state: 'approved', askedOn: fromDay, approver: 'head', ...recordedColumns, version: 1, ...more},
+    ...{state: 'approved', askedOn: fromDay, approver: 'head', ...testRecordedByColumns, version: 1, ...more},
   }
   await deps.db
     .insertInto('officialLeave')
@@ -29,9 +29,12 @@ export async function insertTestLeave(
 }
 
 /** The treasury, with its head, its clerk, and one official who has an account. */
-export async function leaveOffice(t: ExecutionContext, own: Parameters<typeof insertTestOfficial>[2] = {}) {
+export async function setUpOfficeForLeaveTests(
+  t: ExecutionContext,
+  own: Parameters<typeof insertTestOfficial>[2] = {},
+) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const served = await serve(t, deps)

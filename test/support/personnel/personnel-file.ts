@@ -1,4 +1,4 @@
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {
   type PersonnelColumnField,
   personnelColumnHeading,
@@ -6,7 +6,7 @@ import {
 } from '#modules/personnel/workbook/columns.ts'
 
 /** A row of a personnel workbook, by the fields of its columns. */
-export type PersonnelWorkbookRow = Partial<Record<PersonnelColumnField, WrittenCell>>
+export type PersonnelWorkbookRow = Partial<Record<PersonnelColumnField, ExportCellValue>>
 
 /** The national id of an invented person: it begins with 9 and has a correct check digit. */
 export function fakeNationalId(number: number): string {

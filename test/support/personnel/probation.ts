@@ -3,12 +3,12 @@ import {probationEvaluationPath} from '#modules/personnel/probation/probation.ts
 import {runJobs} from '#services/jobs'
 import type {Day} from '#thai'
 import {createLinkedForm} from '../../duties/linked-form.ts'
-import {leaveOffice} from './leave.ts'
+import {setUpOfficeForLeaveTests} from './leave.ts'
 import {type Fields, postOfficialCorrection} from './official-form.ts'
 
 /** An office with a head of HR and one official, whose file has been corrected with the given fields. */
-export async function officeWithFile(t: ExecutionContext, fields?: Fields) {
-  const {deps, id, as, province} = await leaveOffice(t)
+export async function setUpOfficeWithPersonnelFile(t: ExecutionContext, fields?: Fields) {
+  const {deps, id, as, province} = await setUpOfficeForLeaveTests(t)
   const owner = await as({roles: ['hr-head'], unitId: province})
   const change = async (typed: Fields) => t.is((await postOfficialCorrection(owner, id, typed)).status, 303)
   if (fields) await change(fields)

@@ -11,7 +11,7 @@ import {insertExampleUnits} from './province.ts'
  * Sets up the example units with an empty personnel register. The returned `own` and `other` are the ids of two
  * different agencies. Users created with `as` get their role for the whole province, unless a unit is given.
  */
-export async function rosterOffice(t: ExecutionContext) {
+export async function setUpStaffListOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const own = id(treasuryOfficeName)
@@ -30,4 +30,5 @@ type Listed = {items: {name: string; cells: {text: string}[]}[]}
 /** The rows of a roster: the name, then the cells. */
 export const rosterRowTexts = ({items}: Listed) => items.map(({name, cells}) => [name, ...cells.map(({text}) => text)])
 
-export const pageProblems = async ({status, text}: TestResponse) => (status === 200 ? htmlProblems(text) : [status])
+export const listStatusOrHtmlErrors = async ({status, text}: TestResponse) =>
+  status === 200 ? htmlProblems(text) : [status]

@@ -13,7 +13,7 @@ const shipped = new URL('../../../src/modules/personnel/unit/units-mukdahan.csv'
  * Inserts the example province's units, or the units in the CSV text `table`. The returned `named` finds a unit by its
  * name and, optionally, its parent's name.
  */
-export async function seededUnits(deps: Deps, table?: string): Promise<SeededUnits> {
+export async function seedTestUnits(deps: Deps, table?: string): Promise<SeededUnits> {
   const caller = await consoleCaller(deps)
   const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)
   await transact(deps, caller, (tx) => seedUnits(tx, parseUnitsCsv(bytes)))

@@ -4,15 +4,15 @@ import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../app.ts'
-import {disposalListActions} from './disposals.ts'
+import {createRecordDisposalActions} from './disposals.ts'
 
 type People = Record<'head' | 'chief' | 'governor', Client>
 
 /**
  * Returns functions with which the head of HR creates and carries out disposal lists. `on` changes the current date.
  */
-export function hrDisposalActions(t: ExecutionContext, deps: Deps, {head, ...signers}: People) {
-  const {offered, listed, hold} = disposalListActions(t, deps, signers)
+export function createHrRecordDisposalActions(t: ExecutionContext, deps: Deps, {head, ...signers}: People) {
+  const {offered, listed, hold} = createRecordDisposalActions(t, deps, signers)
   return {
     hold,
     on: (day: string) => Object.assign(deps.clock, {today: () => day}),

@@ -6,7 +6,7 @@ import type {Client} from '../app.ts'
 export const privacyRootPath = '/duties/privacy'
 
 /** Returns functions that create, approve and carry out disposal lists and place legal holds, through the pages. */
-export function disposalListActions(
+export function createRecordDisposalActions(
   t: ExecutionContext,
   deps: Deps,
   {chief, governor}: Record<'chief' | 'governor', Client>,

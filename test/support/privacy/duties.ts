@@ -1,11 +1,11 @@
 // Fixtures for data subject requests and data breaches that have a pending duty. Each return value can be passed to the
 // scenarios in test/duties.
 import type {ExecutionContext} from 'ava'
-import {dataBreachesUrl, dataRequestsUrl, locationHeader, privacyOffice} from './privacy.ts'
+import {dataBreachesUrl, dataRequestsUrl, locationHeader, setUpDataProtectionOffice} from './privacy.ts'
 
 /** A request that was received on 4 January 2027. */
-export async function dataRequest(t: ExecutionContext, kind: 'see' | 'erase') {
-  const {deps, guardian: owner} = await privacyOffice(t)
+export async function setUpPendingDataRequest(t: ExecutionContext, kind: 'see' | 'erase') {
+  const {deps, guardian: owner} = await setUpDataProtectionOffice(t)
   const letter = {kind, from: 'public', applicant: 'นางมี นา', contact: '042', identifiedBy: 'บัตร', words: 'ตามคำขอ'}
   t.is((await owner.post(`${dataRequestsUrl}/new`, {...letter, receivedOn: '2027-01-04'})).status, 303)
   return {deps, owner}
@@ -18,8 +18,8 @@ const parts = {nature: 'บัญชีเงินเดือน', persons: '1
  * Sets up a data breach with exactly one outstanding obligation, due by 16 January 2027. `owes` selects the obligation:
  * the first notice, a supplement to that notice, or notifying the affected people ('telling').
  */
-export async function dataBreach(t: ExecutionContext, owes: 'notice' | 'supplement' | 'telling') {
-  const {deps, guardian: owner} = await privacyOffice(t)
+export async function setUpPendingDataBreach(t: ExecutionContext, owes: 'notice' | 'supplement' | 'telling') {
+  const {deps, guardian: owner} = await setUpDataProtectionOffice(t)
   const facts = {...known, ...(owes !== 'supplement' && parts), ...(owes === 'telling' && {risk: 'high'})}
   const path = locationHeader(await owner.postJson(`${dataBreachesUrl}/new`, facts))
   const take = async (step: string, fields: object) =>

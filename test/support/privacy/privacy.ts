@@ -10,7 +10,7 @@ export const locationHeader = (answer: TestResponse): string => answer.headers.g
 export const extractMainHtml = ({text}: TestResponse): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''
 
 /** Sets up the office of `docketOffice` with a data protection officer (`guardian`) and an administrator. */
-export async function privacyOffice(t: ExecutionContext) {
+export async function setUpDataProtectionOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const guardian = await office.colleague('พิทักษ์ ข้อมูล', ['privacy-officer'])
   const admin = office.nobody.as((await person(office.deps, {roles: ['administrator']})).cookie)

@@ -79,7 +79,7 @@ export async function assessedUnit(t: ExecutionContext, options: {today?: string
 /**
  * Sets up the unit of `assessedUnit` with an appointed assessor who has an account, and a sample of three engagements.
  */
-export async function unitWithAppointedAssessor(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpAssessmentWithAssessor(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await assessedUnit(t, options)
   const {chief, assessment, staff, register, choose, accountNameOf} = office
   const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')

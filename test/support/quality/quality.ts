@@ -19,7 +19,7 @@ export const externalAssessmentInput = (more: Record<string, string> = {}) => ({
 /**
  * Sets up a started peer assessment by another province, with an assessor whose account can open only this assessment.
  */
-export async function startedPeerAssessment(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpStartedPeerAssessment(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {chief, deps, staff, unit} = office
   const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())

@@ -1,17 +1,17 @@
 import type {ExecutionContext} from 'ava'
 import {postAcceptedForm} from '../committee/meetings.ts'
 import type {Fields} from '../personnel/official-form.ts'
-import {energyOfficeName, ratesWithinBudget, readPageModel, salaryOffice} from './salary.ts'
+import {energyOfficeName, ratesWithinBudget, readPageModel, setUpSalaryRoundOffice} from './salary.ts'
 
-type SalaryOffice = Awaited<ReturnType<typeof salaryOffice>>
+type SalaryOffice = Awaited<ReturnType<typeof setUpSalaryRoundOffice>>
 
 /**
  * Sets up the salary round of April 2570 with draft orders. Officials may have arrived late for work at most 18 times
  * to qualify for an increase. The returned `line` is the URL path of the increase calculated for the official named
  * เอก.
  */
-export async function draftedRound(t: ExecutionContext) {
-  const office = await salaryOffice(t)
+export async function setUpSalaryRoundWithDraftOrders(t: ExecutionContext) {
+  const office = await setUpSalaryRoundOffice(t)
   const {hr, save, people} = office
   const {round, pool, row} = await office.answered()
   await save(`${round}/conditions`, {lateTimesLimit: '18', limitsWrittenOn: '30/9/2569'})
@@ -33,17 +33,17 @@ export async function draftedRound(t: ExecutionContext) {
 }
 
 /** The round of April 2570, whose orders were issued on 20 May. */
-export async function orderedRound(t: ExecutionContext) {
-  const office = await draftedRound(t)
+export async function setUpSalaryRoundWithIssuedOrders(t: ExecutionContext) {
+  const office = await setUpSalaryRoundWithDraftOrders(t)
   await office.issue(office.order)
   return office
 }
 
-export type OrderedRound = Awaited<ReturnType<typeof orderedRound>>
+export type SalaryRoundWithIssuedOrders = Awaited<ReturnType<typeof setUpSalaryRoundWithIssuedOrders>>
 
 /** The open round of October 2569 for one government employee, on 1 December. */
-export async function employeeRound(t: ExecutionContext) {
-  const office = await salaryOffice(t, '2026-12-01')
+export async function setUpEmployeeWageRound(t: ExecutionContext) {
+  const office = await setUpSalaryRoundOffice(t, '2026-12-01')
   const {hr, save} = office
   const file = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
   const employee = await office.somebody(energyOfficeName, {...file, firstName: 'สัญญา'})

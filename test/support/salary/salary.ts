@@ -2,13 +2,13 @@ import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Client} from '../app.ts'
 import {extractErrorText, postAcceptedForm} from '../committee/meetings.ts'
-import {recordedColumns} from '../compliance/rule-subjects.ts'
+import {testRecordedByColumns} from '../compliance/rule-subjects.ts'
 import {person} from '../people.ts'
 import {provinceName, runJobsOrFail, treasury} from '../performance/appraisals.ts'
-import {paperRound, sendWithScan} from '../performance/paper-rounds.ts'
+import {sendWithScan, setUpAppraisalRoundOnPaper} from '../performance/paper-rounds.ts'
 import {type Fields, prefilledValues} from '../personnel/official-form.ts'
 
-export const roundsPath = '/personnel/salary-rounds'
+export const salaryRoundsTestPath = '/personnel/salary-rounds'
 
 const general = {positionType: 'ทั่วไป', positionTitle: 'เจ้าพนักงานธุรการ'}
 
@@ -42,8 +42,8 @@ export const submitWithOverrides = async (client: Client, path: string, typed: F
  * Sets up a province on 20 May 2570 whose first appraisal round is announced, with five example officials at the energy
  * office.
  */
-export async function salaryOffice(t: ExecutionContext, today?: string) {
-  const office = await paperRound(t, today)
+export async function setUpSalaryRoundOffice(t: ExecutionContext, today?: string) {
+  const office = await setUpAppraisalRoundOnPaper(t, today)
   const {deps, hr, governor, id, nobody} = office
   await office.announce()
   const people = {} as Record<keyof typeof staff, {id: string; client: Client}>
@@ -70,15 +70,15 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
     for (const unitId of [energyOfficeName, treasury].map(id))
       await deps.db
         .insertInto('leaveStatement')
-        .values({id: newId(), unitId, halfYearFrom, ...recordedColumns, version: 1})
+        .values({id: newId(), unitId, halfYearFrom, ...testRecordedByColumns, version: 1})
         .execute()
   }
 
   const confirmTable = (typed: Fields = {}) =>
-    save(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน', ...typed})
+    save(`${salaryRoundsTestPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน', ...typed})
 
   async function begin(which = '2027-04-01-officials') {
-    const round = await save(`${roundsPath}/new`, {round: which})
+    const round = await save(`${salaryRoundsTestPath}/new`, {round: which})
     const poolOf = async (name: string): Promise<string> =>
       (await readPageModel(hr, round)).pools.find((each: {name: string}) => each.name === name).href.replace(/\?.*/, '')
     const pool = await poolOf(energyOfficeName)

@@ -3,9 +3,9 @@
 import * as responses from '#modules/audit/follow-up/auditee/response.actions.ts'
 import {
   confirmCompletion,
+  rejectReportedCompletion,
   reportFindingProgress,
   requestFindingExtension,
-  returnCompletion,
 } from '#modules/audit/follow-up/auditee/response.actions.ts'
 import * as findings from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
 import * as followUp from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
@@ -85,7 +85,7 @@ export const findingOperations = {
   'completion returned':
     ({findings: all}, {pick}) =>
     (tx) =>
-      returnCompletion(tx, pickRow(all, pick).id, {words: fillerText, version: pickRow(all, pick).version}),
+      rejectReportedCompletion(tx, pickRow(all, pick).id, {words: fillerText, version: pickRow(all, pick).version}),
   'extension asked':
     ({findings: all}, {pick}) =>
     (tx) =>

@@ -22,7 +22,7 @@ export type SequenceUser = (typeof sequenceUsers)[number]
  * Sets up the users of the sequence tests. In the past year, one auditor joined the unit from the treasury, and the
  * chief auditor from the land office.
  */
-export async function sequenceOffice(t: ExecutionContext) {
+export async function setUpRandomSequenceOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: firstDay})
   const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
@@ -53,7 +53,7 @@ export async function sequenceOffice(t: ExecutionContext) {
   return {deps, unit, treasury, land, people, officials: Object.values(officials)}
 }
 
-export type SequenceOffice = Awaited<ReturnType<typeof sequenceOffice>>
+export type SequenceOffice = Awaited<ReturnType<typeof setUpRandomSequenceOffice>>
 
 async function cameFrom({db}: Deps, officialId: string, unitId: string): Promise<void> {
   await db.updateTable('officialPosting').set({validFrom: cameOn}).where('officialId', '=', officialId).execute()

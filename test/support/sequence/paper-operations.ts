@@ -11,7 +11,7 @@ import {
 } from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
 import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import * as papers from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
-import {paperSelfCheckItems} from '#modules/audit/fieldwork/paper/working-paper.ts'
+import {workingPaperSelfReviewChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
 import {fillerText, missingRow, pickRow, type SequenceOperation, uniqueEvidenceUpload} from './operation.ts'
 
 const long = {purpose: fillerText, source: fillerText, workDone: fillerText, result: fillerText, conclusion: fillerText}
@@ -66,7 +66,7 @@ export const workingPaperOperations = {
       reviewWorkingPaper(tx, id, pickRow(all, pick).id, {
         version: pickRow(all, pick).version,
         note: null,
-        checklist: paperSelfCheckItems,
+        checklist: workingPaperSelfReviewChecklist,
       }),
   'paper removed':
     ({id, papers: all}, {pick}) =>

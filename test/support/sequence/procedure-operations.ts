@@ -4,7 +4,7 @@ import * as programmes from '#modules/audit/fieldwork/programme/programme-review
 import {programmeFingerprint, programmeSelfCheckItems} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {fillerText, pickOfficialId, pickRow, type SequenceOperation} from './operation.ts'
 
-export const procedureVariant = (much: number, officialId: string) => ({
+export const buildAuditProcedureVariant = (much: number, officialId: string) => ({
   subject: `การจัดซื้อ ${much % 3}`,
   purpose: fillerText,
   what: fillerText,
@@ -18,13 +18,16 @@ export const procedureOperations = {
   procedure:
     (scene, {much}) =>
     (tx) =>
-      procedures.addProcedure(tx, scene.id, {...procedureVariant(much, pickOfficialId(scene, much)), version: 0}),
+      procedures.addProcedure(tx, scene.id, {
+        ...buildAuditProcedureVariant(much, pickOfficialId(scene, much)),
+        version: 0,
+      }),
   'procedure changed':
     (scene, {pick, much}) =>
     (tx) => {
       const row = pickRow(scene.procedures, pick)
       return procedures.changeProcedure(tx, scene.id, row.id, {
-        ...procedureVariant(much, pickOfficialId(scene, much)),
+        ...buildAuditProcedureVariant(much, pickOfficialId(scene, much)),
         version: row.version,
       })
     },

@@ -101,9 +101,9 @@ function nodeIn(folder: string, [port = 0, group, ist, sst]: number[], peers: st
   }
 }
 
-export type Cluster = Awaited<ReturnType<typeof galeraCluster>>
+export type Cluster = Awaited<ReturnType<typeof startGaleraCluster>>
 
-export async function galeraCluster() {
+export async function startGaleraCluster() {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-galera-'))
   const free = new Set<number>()
   while (free.size < 12) free.add(await freePort())

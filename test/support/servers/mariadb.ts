@@ -10,7 +10,7 @@ import {openDatabase} from '#core'
 
 const run = promisify(execFile)
 
-export type PrivateServer = {
+export type TestDatabaseServer = {
   /** `mysql://...` without a database name. */
   address: string
   port: number
@@ -45,7 +45,7 @@ export const mysqld = process.env.TEST_MYSQLD || ['/opt/mukda-mysql/bin/mysqld']
  * Whether the tests are currently running against MySQL. If so, any database server that a test starts is also MySQL
  * instead of MariaDB.
  */
-export const isMysqlPass = process.env.TEST_SERVER_KIND === 'MySQL'
+export const isMysqlTestRun = process.env.TEST_SERVER_KIND === 'MySQL'
 
 /**
  * Options for MySQL. The X Protocol is off, because it would listen on every address. The other options only save time;
@@ -60,10 +60,10 @@ const mysqlSettings = [
 ]
 
 /** Starts a private MariaDB or MySQL with its own folder, socket and port; the system's server is never used. */
-export async function privateServer(
+export async function startTestDatabaseServer(
   more: readonly string[] = [],
-  isMysql = isMysqlPass && !more.includes('--wsrep-on=ON'),
-): Promise<PrivateServer> {
+  isMysql = isMysqlTestRun && !more.includes('--wsrep-on=ON'),
+): Promise<TestDatabaseServer> {
   const program = isMysql ? String(mysqld) : 'mariadbd'
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-mariadb-'))
   const data = join(folder, 'data')

@@ -5,4 +5,5 @@ import {sampleFileBytes} from './files.ts'
 export const attachment = {field: 'files', name: 'wrong.png', bytes: sampleFileBytes.png}
 
 /** Returns the ids of all stored files, oldest first. */
-export const fileIds = async ({db}: Deps) => pluckIds(await db.selectFrom('file').select('id').orderBy('id').execute())
+export const listStoredFileIds = async ({db}: Deps) =>
+  pluckIds(await db.selectFrom('file').select('id').orderBy('id').execute())

@@ -19,7 +19,7 @@ export const suspensionInput = {how: 'suspended', cause: 'prosecuted', ground: '
 export const appealRulingInput = {by: 'commission', letter: 'อ. 12/2570'}
 
 /** Sets up the office of `docketOffice` with functions that create disciplinary cases ready for a decision. */
-export async function decidingOffice(t: ExecutionContext) {
+export async function setUpDisciplinaryDecisionOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, head, officer} = office
   const accused = await office.colleague('ผิด วินัยจริง', [], {salary: 2_845_500})

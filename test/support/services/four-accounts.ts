@@ -11,7 +11,7 @@ import {insertExampleUnits} from '../personnel/province.ts'
  * committee secretary. The governor, deputy, Chief of the Provincial Office and treasurer have a personnel file but no
  * account.
  */
-export async function fourAccountOffice(t: ExecutionContext) {
+export async function setUpFourAccountOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: '2027-01-25'})
   const {id} = await insertExampleUnits(deps)
   await nameOffice(deps)
@@ -45,4 +45,4 @@ export async function fourAccountOffice(t: ExecutionContext) {
   }
 }
 
-export type FourAccountOffice = Awaited<ReturnType<typeof fourAccountOffice>>
+export type FourAccountOffice = Awaited<ReturnType<typeof setUpFourAccountOffice>>

@@ -22,7 +22,7 @@ const firstHalf = {own: 'รอบที่ 1 (1 ต.ค. 2569 - 31 มี.ค. 
 const ofRows = 'Each row gives its own agency or date.'
 const example = {':form/example.xlsx': 'all'}
 
-export const importFacts: Record<string, Facts> = {
+export const importTestExpectations: Record<string, Facts> = {
   officials: {titles: ofRows, exports: 'Its export and its example take their headings from its columns.'},
   comparison: {
     titles: ofRows,

@@ -13,7 +13,7 @@ const hashed = once(() => hashPassword(password))
 export const generateTotpCode = (key: string, now: string, seconds = 0): string =>
   new TOTP({secret: key.replaceAll(' ', '')}).generate({timestamp: Date.parse(now) + seconds * 1000})
 
-export async function personWithPassword(deps: Deps, roles: Role[] = []) {
+export async function createUserWithPassword(deps: Deps, roles: Role[] = []) {
   const made = await person(deps, {roles})
   const passwordHash = await hashed()
   await deps.db.updateTable('account').set({passwordHash}).where('id', '=', made.accountId).execute()
@@ -29,12 +29,12 @@ export const withSessionFromResponse = (client: Client, {headers}: TestResponse)
       ?.split(';')[0] ?? client.cookie,
   )
 
-export async function factorOffice(t: ExecutionContext, options: {demo?: boolean} = {}) {
+export async function setUpTwoFactorAuthOffice(t: ExecutionContext, options: {demo?: boolean} = {}) {
   const deps = await testDeps(t, options)
   let now = Date.now()
   deps.clock.now = () => new Date(now).toISOString()
   const nobody = await serve(t, deps)
-  const admin = await personWithPassword(deps, ['administrator'])
+  const admin = await createUserWithPassword(deps, ['administrator'])
   const signIn = async ({accountName}: {accountName: string}) =>
     withSessionFromResponse(nobody, await nobody.post('/sign-in', {accountName, password}))
   async function addApp(client: Client) {
@@ -60,7 +60,7 @@ export async function factorOffice(t: ExecutionContext, options: {demo?: boolean
     },
     /** Creates a user who has set up an authenticator app, and returns the session used for that. */
     async owner(roles: Role[] = []) {
-      const made = await personWithPassword(deps, roles)
+      const made = await createUserWithPassword(deps, roles)
       return {...made, ...(await addApp(nobody.as(made.cookie)))}
     },
     /** Signs in with the password and then submits a second-factor code. */

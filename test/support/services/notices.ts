@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {digestJob} from '#services/notifications/planning.ts'
-import {advanceClockMinutes, setConfirmedEmail, withMail} from './smtp.ts'
+import {advanceClockMinutes, setConfirmedEmail, startTestMailServer} from './smtp.ts'
 
 export const testEmailAddress = (accountId: string): string => `${accountId.toLowerCase()}@example.go.th`
 
@@ -10,8 +10,8 @@ export const testEmailAddress = (accountId: string): string => `${accountId.toLo
  * Enables email and gives every account an address. `soon` advances the clock by a minute, and `morning` runs a day's
  * digest. Both return the delivered emails.
  */
-export async function withNotices(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, site?: string) {
-  const smtp = await withMail(t, deps, site)
+export async function enableTestEmailNotifications(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, site?: string) {
+  const smtp = await startTestMailServer(t, deps, site)
   for (const {id} of await deps.db.selectFrom('account').select('id').execute())
     await setConfirmedEmail(deps, id, testEmailAddress(id))
   async function soon() {

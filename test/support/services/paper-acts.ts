@@ -4,7 +4,7 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 import {scan, submitWithScan} from '../audit/audit-paper.ts'
 import {extractFormErrors, idFromPath, planItemInput, postAccepted} from '../audit/audit-plans.ts'
-import {buildCsvUploads, fieldworkFromPaperInput, findingHeadings} from '../moving-in/audit.ts'
+import {buildCsvUploads, findingImportCsvHeader, pastFieldworkStartInput} from '../moving-in/audit.ts'
 import type {FourAccountOffice} from './four-accounts.ts'
 
 export const today = '25/1/2570'
@@ -42,7 +42,7 @@ export async function draftLongTermPlan(t: ExecutionContext, {auditor, treasury}
   return plan
 }
 
-export async function plannedAudit(t: ExecutionContext, office: FourAccountOffice) {
+export async function createPlannedAudit(t: ExecutionContext, office: FourAccountOffice) {
   const {auditor, governor} = office
   await submitAcceptedWithScan(t, auditor, `${await draftPlan(t, office)}/from-paper`, {
     doneOn: '25/9/2569',
@@ -53,10 +53,10 @@ export async function plannedAudit(t: ExecutionContext, office: FourAccountOffic
 }
 
 /** Creates an audit in fieldwork, whose work programme was approved by someone outside the personnel register. */
-export async function auditUnderWay(t: ExecutionContext, office: FourAccountOffice) {
-  const engagement = await plannedAudit(t, office)
+export async function createAuditInFieldwork(t: ExecutionContext, office: FourAccountOffice) {
+  const engagement = await createPlannedAudit(t, office)
   await submitAcceptedWithScan(t, office.auditor, `${engagement}/from-paper`, {
-    ...fieldworkFromPaperInput,
+    ...pastFieldworkStartInput,
     signer: 'นางอดีต ย้ายแล้ว',
     leadId: office.auditor.officialId,
   })
@@ -67,9 +67,9 @@ export async function auditUnderWay(t: ExecutionContext, office: FourAccountOffi
  * Imports an unanswered finding about the treasury.
  * @returns The finding's id.
  */
-export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourAccountOffice) {
+export async function importUnansweredFinding(t: ExecutionContext, {deps, auditor}: FourAccountOffice) {
   const row = 'สำนักงานคลังจังหวัดมุกดาหาร,ใบสำคัญไม่ครบ,มห 1/20,15/6/2569,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,,,'
-  await submitAcceptedWithScan(t, auditor, '/audit/findings/import', {}, buildCsvUploads([findingHeadings, row]))
+  await submitAcceptedWithScan(t, auditor, '/audit/findings/import', {}, buildCsvUploads([findingImportCsvHeader, row]))
   return (await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()).id
 }
 
@@ -77,7 +77,7 @@ export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourA
  * Creates an internal control report that covers one agency, and a risk plan. `keeper` is the user who enters both, by
  * default a newly created internal control secretary.
  */
-export async function controlYear(
+export async function createControlReportAndRiskPlan(
   t: ExecutionContext,
   office: FourAccountOffice,
   agency = office.treasury,
@@ -99,7 +99,10 @@ export async function controlYear(
  * secretary.
  * @returns The committee's id.
  */
-export async function seatedCommittee(t: ExecutionContext, {secretary, provinceId, treasurer}: FourAccountOffice) {
+export async function createCommitteeOfOfficeHolders(
+  t: ExecutionContext,
+  {secretary, provinceId, treasurer}: FourAccountOffice,
+) {
   const head = {kind: 'ocsc-subcommittee', unitId: provinceId, name: 'อ.ก.พ.จังหวัด', establishedOn: '1/5/2568'}
   const committee = await postAccepted(t, secretary, '/committees', head)
   const seats = [

@@ -14,7 +14,7 @@ import {sampleFileBytes} from './files.ts'
 type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amount?: number | null}
 
 /** Sets up the audit office with a clerk who submits fake purchases for approval. The governor is the only approver. */
-export async function approvalOffice(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpApprovalOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const bought = createFakePurchases()
   const office = await auditOffice(t, {...options, modules: [...modules, bought.slice]})
   const {deps, id, staff} = office
@@ -49,7 +49,7 @@ export async function approvalOffice(t: ExecutionContext, options: {today?: stri
   }
 }
 
-export type ApprovalOffice = Awaited<ReturnType<typeof approvalOffice>>
+export type ApprovalOffice = Awaited<ReturnType<typeof setUpApprovalOffice>>
 
 const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> = {}): NewMandate => ({
   kind: 'delegated',

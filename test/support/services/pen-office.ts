@@ -3,14 +3,14 @@ import type {TestResponse} from '../app.ts'
 import type {Staff} from '../audit/audit-office.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {sampleFileBytes} from './files.ts'
-import {approvalOffice} from './paper-office.ts'
+import {setUpApprovalOffice} from './paper-office.ts'
 
 /**
  * Sets up an office whose governor and Chief of the Provincial Office are in the personnel register but have no
  * account, and so sign on paper.
  */
-export async function paperSigningOffice(t: ExecutionContext) {
-  const office = await approvalOffice(t)
+export async function setUpPaperSigningOffice(t: ExecutionContext) {
+  const office = await setUpApprovalOffice(t)
   const {deps, home} = office
   await deps.db.deleteFrom('roleGrant').where('accountId', '=', office.governor.accountId).execute()
   const holder = (firstName: string, positionTitle: string, unitId = home, more = {}) =>

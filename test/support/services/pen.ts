@@ -7,7 +7,7 @@ import {sampleFileBytes} from './files.ts'
  * Returns functions with which a request's submitter records its last signature from a scan, and withdraws that
  * signature.
  */
-export function paperSignatureActions(t: ExecutionContext, client: Client, paper: string, signer: string) {
+export function createPaperSignatureActions(t: ExecutionContext, client: Client, paper: string, signer: string) {
   const versionAt = async (path: string) =>
     /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return {

@@ -57,7 +57,7 @@ const loginPage =
   '<!doctype html><html lang="en"><title>Provider</title><link rel="icon" href="data:,"><form><input name="login" aria-label="login"><button>Go</button></form>'
 
 /** Starts the test provider, and configures it as the identity provider of the application at `url`. */
-export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, url: string) {
+export async function startTestIdentityProvider(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, url: string) {
   const it: TestProvider = {people: {}, lie: null, trouble: null, repeats: false, asked: []}
   const server = createServer({keepAliveTimeout: 120_000})
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))

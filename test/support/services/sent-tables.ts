@@ -2,7 +2,7 @@
 import type {ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Role} from '#core'
-import {openQuestions, readTable, type TableForm} from '#lib/tables'
+import {type ImportTableDefinition, listUnansweredImportQuestions, readTable} from '#lib/tables'
 import {type Client, serve, testDeps} from '../app.ts'
 import {
   applyTableLayouts,
@@ -30,7 +30,7 @@ export const replaceTableTexts = ({headings, rows}: CleanTable, labels: Record<s
   rows: rows.map((cells) => cells.map((each) => labels[String(each)] ?? each)),
 })
 
-export async function importingOffice(t: ExecutionContext, role: Role) {
+export async function setUpTableImportOffice(t: ExecutionContext, role: Role) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
@@ -47,10 +47,14 @@ export async function importingOffice(t: ExecutionContext, role: Role) {
   return {deps, id, units, client, page, upload, send, download, answer, answered}
 }
 
-export function assertSameAcrossLayouts<F extends string>(t: ExecutionContext, clean: CleanTable, form: TableForm<F>) {
+export function assertSameAcrossLayouts<F extends string>(
+  t: ExecutionContext,
+  clean: CleanTable,
+  form: ImportTableDefinition<F>,
+) {
   function read(forms: Layout[]) {
     const {rows, reading} = readTable(applyTableLayouts(clean, forms), form, {today: '2027-01-15'})
-    return {rows: rows.map(({values, problems}) => ({values, problems})), asked: openQuestions(reading)}
+    return {rows: rows.map(({values, problems}) => ({values, problems})), asked: listUnansweredImportQuestions(reading)}
   }
   const expected = read([])
   for (const forms of fc.sample(fc.subarray([...tableLayouts]), {seed: 2570, numRuns: 60}))

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../client.ts'
-import {pdfNamed} from './stored-files.ts'
+import {buildNamedPdfUpload} from './stored-files.ts'
 
 /**
  * Records the first signed copy of a document through the link on its print page, and asserts that only the author can
@@ -10,7 +10,7 @@ export async function recordSignedCopy(t: ExecutionContext, author: Client, othe
   const [form = ''] = /\/documents\/[\w/-]+\/signed-copies/.exec((await author.get(print)).text) ?? []
   t.not(form, '', print)
   const record = (client: Client) =>
-    client.upload(form, {letter: 'มห 901', signedOn: '15/1/2570'}, pdfNamed('signed.pdf', 'scan'))
+    client.upload(form, {letter: 'มห 901', signedOn: '15/1/2570'}, buildNamedPdfUpload('signed.pdf', 'scan'))
   t.true([403, 404].includes((await record(other)).status), print)
   t.is((await record(author)).status, 303, print)
   const scan = `${form}/1/scan`

@@ -5,7 +5,7 @@ import type {Client} from '../app.ts'
 import {scan} from '../audit/audit-paper.ts'
 import {extractFormErrors} from '../audit/audit-plans.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../personnel/comparison.ts'
-import {type FourAccountOffice, fourAccountOffice} from './four-accounts.ts'
+import {type FourAccountOffice, setUpFourAccountOffice} from './four-accounts.ts'
 
 type Named = {name: string}
 type Account = Named & {client: Client}
@@ -47,7 +47,7 @@ const refusal = (key: string) =>
 export function declareSignerTests(test: TestFn, rows: readonly SignerTestCase[]): void {
   for (const {act, via, open} of rows)
     test(`${act}${via ? ` (${via})` : ''} is signed only by somebody with the power`, async (t) => {
-      const office = await fourAccountOffice(t)
+      const office = await setUpFourAccountOffice(t)
       const powerless = await office.official('ธรรมดา ไร้อำนาจ', office.treasury)
       const form = await open(t, office)
       const {typist, path, field = 'signer', signer = office.governor, concerned, second} = form

@@ -61,7 +61,7 @@ async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPSe
 }
 
 /** Starts a test SMTP server and configures `deps` to use it. Links in emails begin with `site`. */
-export async function withMail(
+export async function startTestMailServer(
   t: Pick<ExecutionContext, 'teardown'>,
   deps: Deps,
   site = 'https://mukda.example.go.th',

@@ -6,7 +6,7 @@ import {sampleFileBytes} from './files.ts'
  * Builds a PDF upload whose content includes its file name, so that a test can search the database for either with one
  * string.
  */
-export const pdfNamed = (name: string, field = 'files') => ({
+export const buildNamedPdfUpload = (name: string, field = 'files') => ({
   field,
   name,
   bytes: Buffer.concat([sampleFileBytes.pdf, Buffer.from(`% ${name}`)]),

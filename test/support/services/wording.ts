@@ -6,7 +6,7 @@ export const readEditorWording = async (client: Client, editor: string): Promise
   (await client.getJson(editor)).json().form.fields.wording.value
 
 /** Opens the wording editor, changes its text and sends the form. Saving answers 303. */
-export async function reword(client: Client, editor: string, change: (text: string) => string, more = {}) {
+export async function submitEditedWording(client: Client, editor: string, change: (text: string) => string, more = {}) {
   const {action, form} = (await client.getJson(editor)).json()
   return client.post(action, {wording: change(form.fields.wording.value), version: String(form.version), ...more})
 }

@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
 import {conflict, forbidden, newId} from '#lib'
-import {flattenRowValues, numberedRows} from '#modules/audit/fieldwork/stage/stage-form.ts'
+import {flattenRowValues, repeatFieldsPerRecord} from '#modules/audit/fieldwork/stage/stage-form.ts'
 import {buildOpenApiDocument} from '#services/api/description.ts'
 import {field, formGroup} from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
@@ -46,7 +46,7 @@ async function office(t: ExecutionContext) {
           adapt: ({isFollowed}) => (isFollowed ? {} : {progress: null}),
           values: () => ({process: 'เดิม', dueOn: '2027-01-05', copy: true}),
           version: () => 3,
-          check: ({copy, dueOn}) => (copy && dueOn === null ? [problemAt('dueOn', 'form.required')] : []),
+          check: ({copy, dueOn}) => (copy && dueOn === null ? [buildFieldError('dueOn', 'form.required')] : []),
           run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
         })
         formGroup(router, deps, {messages: 'control', keyOf: () => 'control.step.addRow', above})('strict', {
@@ -72,7 +72,7 @@ async function office(t: ExecutionContext) {
           path: '/trial/:id/prose',
           fields: {
             process: field.prose(200),
-            replies: numberedRows({reply: field.prose(200, {label: 'answer.reply', optional: true})}, [
+            replies: repeatFieldsPerRecord({reply: field.prose(200, {label: 'answer.reply', optional: true})}, [
               {id: 'a', number: 7},
             ]),
           },
@@ -97,28 +97,31 @@ once('a date far from today needs confirmation, even on a custom page that rende
   t.is((await send(asked)).status, 303)
 })
 
-once('text with tabs that cannot be split into clear columns needs the user’s confirmation when entered or changed, but not when saved again', async (t) => {
-  const {client} = await office(t)
-  const path = '/trial/plain/prose'
-  const page = await client.get(path)
-  t.regex(page.text, /name="confirmed"/)
-  const send = (process: string, {text}: {text: string} = page, more: Record<string, string> = {}) =>
-    client.post(path, {process, ...more, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})
-  const changed = uncertain.replace('400', '500')
-  const asked = await send(changed)
-  t.is(asked.status, 409)
-  t.regex(asked.text, /“รายการ รับ จ่าย”.*ข้อความธรรมดา/)
-  t.is((await send(changed, asked)).status, 303)
-  t.is((await send(uncertain.replaceAll('\n', '\r\n'))).status, 303, 'an unchanged text')
-  t.is((await send('รายการ\tรับ\tจ่าย\nยืม\t1,000\t-')).status, 303, 'a table')
-  t.is((await client.post(path, {process: changed})).status, 303, 'a program')
-  const inRow = await send(
-    'ก',
-    page,
-    flattenRowValues([{id: 'a'}], () => ({reply: uncertain})),
-  )
-  t.regex(inRow.text, />[^<{]*7[^<{]*: ระบบระบุคอลัมน์ไม่ได้/)
-})
+once(
+  'text with tabs that cannot be split into clear columns needs the user’s confirmation when entered or changed, but not when saved again',
+  async (t) => {
+    const {client} = await office(t)
+    const path = '/trial/plain/prose'
+    const page = await client.get(path)
+    t.regex(page.text, /name="confirmed"/)
+    const send = (process: string, {text}: {text: string} = page, more: Record<string, string> = {}) =>
+      client.post(path, {process, ...more, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})
+    const changed = uncertain.replace('400', '500')
+    const asked = await send(changed)
+    t.is(asked.status, 409)
+    t.regex(asked.text, /“รายการ รับ จ่าย”.*ข้อความธรรมดา/)
+    t.is((await send(changed, asked)).status, 303)
+    t.is((await send(uncertain.replaceAll('\n', '\r\n'))).status, 303, 'an unchanged text')
+    t.is((await send('รายการ\tรับ\tจ่าย\nยืม\t1,000\t-')).status, 303, 'a table')
+    t.is((await client.post(path, {process: changed})).status, 303, 'a program')
+    const inRow = await send(
+      'ก',
+      page,
+      flattenRowValues([{id: 'a'}], () => ({reply: uncertain})),
+    )
+    t.regex(inRow.text, />[^<{]*7[^<{]*: ระบบระบุคอลัมน์ไม่ได้/)
+  },
+)
 
 once('a form’s page has the stored values in input format, the version and the submit path', async (t) => {
   const {client} = await office(t)

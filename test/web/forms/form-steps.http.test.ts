@@ -123,12 +123,15 @@ once('a button-only form has no page, and redirects back after it is submitted',
   t.deepEqual(runs, [{}])
 })
 
-once('every POST route declares its form fields, except those for signing in and for tracking a case by receipt code', async (t) => {
-  const posts = (await allRoutes(await testDeps(t))).filter(({method}) => method === 'POST')
-  const undeclared = posts.filter(({form}) => !form?.takes).map(({path}) => path)
-  t.true(posts.length > 600)
-  t.deepEqual(
-    undeclared.filter((path) => !/^\/(sign-in|sign-on|(report|tell)\/follow)/.test(path)),
-    [],
-  )
-})
+once(
+  'every POST route declares its form fields, except those for signing in and for tracking a case by receipt code',
+  async (t) => {
+    const posts = (await allRoutes(await testDeps(t))).filter(({method}) => method === 'POST')
+    const undeclared = posts.filter(({form}) => !form?.takes).map(({path}) => path)
+    t.true(posts.length > 600)
+    t.deepEqual(
+      undeclared.filter((path) => !/^\/(sign-in|sign-on|(report|tell)\/follow)/.test(path)),
+      [],
+    )
+  },
+)

@@ -87,17 +87,20 @@ once('a conflict lists only the field that both users changed, and saving again 
   t.like(record, {process: 'ของฉัน', dueOn: '2027-02-01', remark: 'เพิ่ม'})
 })
 
-once('a form that approves or removes a record returns a conflict after any concurrent change, instead of merging the changes', async (t) => {
-  const {client, record, opened, changeMeanwhile} = await office(t)
-  changeMeanwhile({process: 'ของเขา'})
-  const decided = await client.post('/trial/decide', {...opened, remark: 'อนุมัติ'})
-  t.is(decided.status, 409)
-  t.deepEqual(listedValues(decided.text), ['ของเขา'])
-  t.is(inputValue(decided.text, 'process'), 'ของเขา')
-  t.is((await client.post('/trial/edit', {...opened, remove: 'yes'})).status, 409)
-  t.is(record.version, 2)
-  t.is((await client.post('/trial/edit', opened)).status, 303)
-})
+once(
+  'a form that approves or removes a record returns a conflict after any concurrent change, instead of merging the changes',
+  async (t) => {
+    const {client, record, opened, changeMeanwhile} = await office(t)
+    changeMeanwhile({process: 'ของเขา'})
+    const decided = await client.post('/trial/decide', {...opened, remark: 'อนุมัติ'})
+    t.is(decided.status, 409)
+    t.deepEqual(listedValues(decided.text), ['ของเขา'])
+    t.is(inputValue(decided.text, 'process'), 'ของเขา')
+    t.is((await client.post('/trial/edit', {...opened, remove: 'yes'})).status, 409)
+    t.is(record.version, 2)
+    t.is((await client.post('/trial/edit', opened)).status, 303)
+  },
+)
 
 once('a form that was redisplayed with a field error can still be merged with concurrent changes', async (t) => {
   const {client, record, opened, changeMeanwhile} = await office(t)
@@ -125,14 +128,17 @@ once(
   },
 )
 
-once('when two users concurrently edit a form’s numbered rows, the second gets a conflict even if they edited different rows', async (t) => {
-  const {client, opened, changeMeanwhile} = await office(t)
-  changeMeanwhile({'step-1': 'แทรก'})
-  const {status, text} = await client.post('/trial/edit', {...opened, 'step-2': 'แก้'})
-  t.is(status, 409)
-  t.deepEqual([inputValue(text, 'step-1'), inputValue(text, 'step-2')], ['หนึ่ง', 'แก้'])
-  t.deepEqual(listedValues(text), ['แทรก'])
-})
+once(
+  'when two users concurrently edit a form’s numbered rows, the second gets a conflict even if they edited different rows',
+  async (t) => {
+    const {client, opened, changeMeanwhile} = await office(t)
+    changeMeanwhile({'step-1': 'แทรก'})
+    const {status, text} = await client.post('/trial/edit', {...opened, 'step-2': 'แก้'})
+    t.is(status, 409)
+    t.deepEqual([inputValue(text, 'step-1'), inputValue(text, 'step-2')], ['หนึ่ง', 'แก้'])
+    t.deepEqual(listedValues(text), ['แทรก'])
+  },
+)
 
 for (const [what, change] of Object.entries({'rows have': {keys: ['1']}, 'hidden value has': {edition: '2'}}))
   once(`a form whose ${what} changed since it was opened gets a conflict instead of being merged`, async (t) => {

@@ -19,10 +19,13 @@ const render = createRenderer(
 )
 const model = {level, count: 0, rows: [{label: level, value: level}]}
 
-quick(test)('stored Thai terms, such as position levels, are translated on an English page and left unchanged on a Thai page', (t) => {
-  t.regex(render('sample/shown', model, 'en'), /^<td data-label="Professional">Professional 0<\/td>.*Professional/)
-  t.notRegex(render('sample/shown', model, 'th'), /Professional/)
-})
+quick(test)(
+  'stored Thai terms, such as position levels, are translated on an English page and left unchanged on a Thai page',
+  (t) => {
+    t.regex(render('sample/shown', model, 'en'), /^<td data-label="Professional">Professional 0<\/td>.*Professional/)
+    t.notRegex(render('sample/shown', model, 'th'), /Professional/)
+  },
+)
 
 quick(test)(
   'an English page does not translate form values, user text, field help, documents or imported data',

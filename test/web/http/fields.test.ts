@@ -3,26 +3,26 @@ import fc from 'fast-check'
 import {z} from 'zod'
 import {langs, translator} from '#core'
 import {
-  baht,
   checkboxFlag,
   choice,
-  choices,
+  multipleChoiceSchema,
   optionalBaht,
   optionalChoice,
   optionalText,
   optionalThaiDate,
   optionalWholeNumber,
+  requiredBaht,
   requiredText,
   requiredTickedIds,
   thaiDate,
   wholeNumber,
-  zodProblems,
+  zodErrorToFieldErrors,
 } from '#web/fields'
 
 const read = (schema: z.ZodType, typed: unknown) => {
   const {success, data, error} = z.object({x: schema}).safeParse({x: typed})
   if (success) return data.x
-  const [problem] = zodProblems(error)
+  const [problem] = zodErrorToFieldErrors(error)
   return problem?.field === 'x' ? problem.message.key : problem
 }
 
@@ -47,13 +47,13 @@ test('date fields accept Thai numeric, abbreviated and full dates as well as ISO
 })
 
 test('money fields parse baht into satang', (t) => {
-  t.is(read(baht(), '25,470.50'), 2547050)
-  t.is(read(baht(), '๒๕๔๗๐'), 2547000)
-  t.is(read(baht(), ''), 'form.required')
+  t.is(read(requiredBaht(), '25,470.50'), 2547050)
+  t.is(read(requiredBaht(), '๒๕๔๗๐'), 2547000)
+  t.is(read(requiredBaht(), ''), 'form.required')
   t.is(read(optionalBaht(), ''), null)
-  t.is(read(baht({zero: true}), '0.00'), 0)
-  t.is(read(baht(), '0'), 'money.zero')
-  t.regex(String(read(baht(), '2,5470')), /^money\./)
+  t.is(read(requiredBaht({zero: true}), '0.00'), 0)
+  t.is(read(requiredBaht(), '0'), 'money.zero')
+  t.regex(String(read(requiredBaht(), '2,5470')), /^money\./)
 })
 
 test('integer fields accept Thai digits and enforce their bounds', (t) => {
@@ -73,10 +73,10 @@ test('choice fields accept only the offered options', (t) => {
   t.is(read(choice(['a', 'b']), 'c'), 'form.choiceUnknown')
   t.is(read(choice(['a', 'b']), undefined), 'form.choiceRequired')
   t.is(read(optionalChoice(['a', 'b']), ''), null)
-  t.deepEqual(read(choices(['a', 'b']), 'a'), ['a'])
-  t.deepEqual(read(choices(['a', 'b']), ['a', 'b']), ['a', 'b'])
-  t.deepEqual(read(choices(['a', 'b']), undefined), [])
-  t.is(read(choices(['a', 'b']), ['a', 'c']), 'form.choiceUnknown')
+  t.deepEqual(read(multipleChoiceSchema(['a', 'b']), 'a'), ['a'])
+  t.deepEqual(read(multipleChoiceSchema(['a', 'b']), ['a', 'b']), ['a', 'b'])
+  t.deepEqual(read(multipleChoiceSchema(['a', 'b']), undefined), [])
+  t.is(read(multipleChoiceSchema(['a', 'b']), ['a', 'c']), 'form.choiceUnknown')
 })
 
 test('a checkbox is parsed as true when ticked and false when absent', (t) => {
@@ -92,10 +92,10 @@ test('a list of ticked values is deduplicated, must not be empty, and is limited
 })
 
 test('all validation errors are reported together, one per field and keyed by the field’s path', (t) => {
-  const schema = z.object({name: requiredText(5), born: thaiDate(), rows: z.array(z.object({pay: baht()}))})
+  const schema = z.object({name: requiredText(5), born: thaiDate(), rows: z.array(z.object({pay: requiredBaht()}))})
   const {error} = schema.safeParse({name: '', rows: [{pay: '1'}, {pay: 'x'}]})
   t.deepEqual(
-    zodProblems(error!).map(({field}) => field),
+    zodErrorToFieldErrors(error!).map(({field}) => field),
     ['name', 'born', 'rows.1.pay'],
   )
 })
@@ -105,11 +105,11 @@ test('for any input, a field returns either a value or an error that has a messa
     requiredText(9),
     thaiDate(),
     optionalThaiDate(),
-    baht(),
+    requiredBaht(),
     optionalBaht(),
     wholeNumber(1, 9),
     choice(['a']),
-    choices(['a']),
+    multipleChoiceSchema(['a']),
     checkboxFlag(),
     z.string(),
     z.number(),
@@ -122,7 +122,7 @@ test('for any input, a field returns either a value or an error that has a messa
   fc.assert(
     fc.property(fc.constantFrom(...schemas), sent, (schema, typed) => {
       const {error} = z.object({x: schema}).safeParse({x: typed})
-      const problems = error ? zodProblems(error) : []
+      const problems = error ? zodErrorToFieldErrors(error) : []
       for (const {message} of problems)
         for (const lang of langs) t.true(translator(lang)(message.key, message.values).length > 0)
     }),

@@ -3,7 +3,7 @@ import test from 'ava'
 import {langs} from '#core'
 import {createRenderer} from '#web'
 import {htmlProblems} from '../../support/html.ts'
-import {allPartialsTemplate, copyViewsWith, sampleLayout, samplePageModel} from './sample.ts'
+import {allPartialsTemplate, buildSampleLayoutModel, copyViewsWith, samplePageModel} from './sample.ts'
 
 const render = createRenderer(
   copyViewsWith({
@@ -34,7 +34,7 @@ test('a page with every partial on it is valid HTML in both languages', async (t
 })
 
 test('a page without a user, banner, flash, crumbs or any slot but the main one is valid HTML', async (t) => {
-  const bare = {...sampleLayout('th'), user: null, banner: null, flash: null, nav: []}
+  const bare = {...buildSampleLayoutModel('th'), user: null, banner: null, flash: null, nav: []}
   const only = createRenderer(
     copyViewsWith({'sample/bare': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}'}),
   )
@@ -46,7 +46,7 @@ test('an error page is valid HTML and shows the request id', async (t) => {
     const page = render(
       'error',
       {
-        layout: sampleLayout('th'),
+        layout: buildSampleLayoutModel('th'),
         title: 'ขัดข้อง',
         typed: null,
         remedy: null,
@@ -163,7 +163,7 @@ test('a view can extend another view by filling an additional slot', (t) => {
       'sample/more': '{{#*inline "aside"}}<p>beside</p>{{/inline}}\n{{> sample/base}}',
     }),
   )
-  const page = {layout: sampleLayout('th'), title: 'ชื่อ', crumbs: []}
+  const page = {layout: buildSampleLayoutModel('th'), title: 'ชื่อ', crumbs: []}
   t.regex(both('sample/more', page, 'th'), /<p>ชื่อ<\/p>[\s\S]*<p>beside<\/p>/)
   t.notRegex(both('sample/base', page, 'th'), /beside/)
 })

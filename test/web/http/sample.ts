@@ -18,7 +18,7 @@ export function copyViewsWith(more: Record<string, string>): string {
   return folder
 }
 
-export const sampleLayout = (lang: Lang) => ({
+export const buildSampleLayoutModel = (lang: Lang) => ({
   lang,
   otherLang: {label: 'English', href: '?lang=en'},
   product: 'มุกดา',
@@ -93,7 +93,7 @@ const tile = {label: 'ไม่รับ', value: '3', note: 'แก้ได้
 
 /** Builds the view model for `allPartialsTemplate`. */
 export const samplePageModel = (lang: Lang) => ({
-  layout: sampleLayout(lang),
+  layout: buildSampleLayoutModel(lang),
   title: 'หน้าตัวอย่าง',
   crumbs: [
     {label: 'งานของฉัน', href: '/'},

@@ -4,8 +4,8 @@ import Handlebars from 'handlebars'
 import {langs} from '#core'
 import {createRenderer} from '#web'
 import {composeTemplate} from '#web/rendering/compose.ts'
-import {englishView} from '#web/rendering/english-view.ts'
-import {pageParts} from '#web/rendering/parts.ts'
+import {addTermTranslationToTemplate} from '#web/rendering/english-view.ts'
+import {createPageBlockHelpers} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
 import {allPartialsTemplate, copyViewsWith, samplePageModel} from './sample.ts'
@@ -32,7 +32,7 @@ test('no view contains an inline style, an inline script or an event handler att
 })
 
 test('views use only block helpers that throw on a missing name', (t) => {
-  const blocks = ['if', 'unless', 'each', '*inline', '>', ...Object.keys(pageParts(String))]
+  const blocks = ['if', 'unless', 'each', '*inline', '>', ...Object.keys(createPageBlockHelpers(String))]
   t.deepEqual(
     found(/\{\{[#^][^ }]*/g).filter((text) => !blocks.includes(text.split('{{#')[1] ?? '')),
     [],
@@ -65,20 +65,20 @@ test('every view can be compiled', (t) => {
   const sources = new Map(views)
   for (const [path, source] of views) {
     t.notThrows(() => Handlebars.precompile(composeTemplate(source, sources, String), {strict: true}), path)
-    t.notThrows(() => Handlebars.parse(englishView(path, source)), path)
+    t.notThrows(() => Handlebars.parse(addTermTranslationToTemplate(path, source)), path)
   }
 })
 
 test('a template with its partials inlined renders the same HTML as plain Handlebars', (t) => {
   const folder = copyViewsWith({'sample/everything': allPartialsTemplate})
   const thai = readViews(folder)
-  const english = new Map([...thai].map(([path, source]) => [path, englishView(path, source)]))
+  const english = new Map([...thai].map(([path, source]) => [path, addTermTranslationToTemplate(path, source)]))
   for (const lang of langs) {
     const sources = lang === 'en' ? english : thai
     const plain = Handlebars.create()
     plain.registerHelper({
       ...createTemplateHelpers(lang),
-      ...pageParts((path, values) => plain.compile(sources.get(path) ?? '')(values)),
+      ...createPageBlockHelpers((path, values) => plain.compile(sources.get(path) ?? '')(values)),
     })
     for (const [path, source] of sources) plain.registerPartial(path, source)
     const slow = plain.compile<object>(sources.get('sample/everything') ?? '', {preventIndent: true})(

@@ -1,8 +1,8 @@
 import test from 'ava'
 import Handlebars from 'handlebars'
 import type {Lang} from '#thai'
-import {englishView} from '#web/rendering/english-view.ts'
-import {pageParts} from '#web/rendering/parts.ts'
+import {addTermTranslationToTemplate} from '#web/rendering/english-view.ts'
+import {createPageBlockHelpers} from '#web/rendering/parts.ts'
 import {joinTemplateLines, readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
 
@@ -14,10 +14,10 @@ function render(template: string, model: object = {}, lang: Lang = 'th'): string
   handlebars.registerPartial(Object.fromEntries(views))
   handlebars.registerHelper({
     ...createTemplateHelpers(lang),
-    ...pageParts((path, values) => fill(views.get(path), values)),
+    ...createPageBlockHelpers((path, values) => fill(views.get(path), values)),
   })
   const source = joinTemplateLines(template)
-  return fill(lang === 'en' ? englishView('sample', source) : source)
+  return fill(lang === 'en' ? addTermTranslationToTemplate('sample', source) : source)
 }
 
 const bodyOf = (table: string) => table.slice(table.indexOf('<tbody>') + 7, table.lastIndexOf('</tbody>'))

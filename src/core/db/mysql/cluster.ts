@@ -42,7 +42,7 @@ const firstColumn = (table: string, names: string[]) => names.find((name) => col
  * Returns a column of the table that is suitable for a dummy update, if any. Galera replicates writes but not locks, so
  * a row is locked across the cluster by changing this column and changing it back.
  */
-export const findLockTouchColumn = (table: string): string | undefined =>
+export const findColumnForDummyUpdate = (table: string): string | undefined =>
   appendOnlyTables.has(table) ? undefined : firstColumn(table, ['version', 'recorded_at', 'stored_at', 'last_at'])
 
 /** Returns the table that a locking query locks: the table whose `id` it selects, which may be a joined table. */
@@ -70,7 +70,7 @@ export function replicateRowLocks(db: Writer): KyselyPlugin {
       const key = firstColumn(table, ['id', 'key_hash', 'account_id']) ?? 'id'
       const keys = new Set(result.rows.map((row) => row[camelCase(key)]))
       if (keys.has(undefined)) throw new Error(`a lock must select ${table}.${key}`)
-      const column = findLockTouchColumn(table)
+      const column = findColumnForDummyUpdate(table)
       await inBatches([...keys], (some) =>
         column ? touchRows(db, {table, key, column}, some) : writeLockPlaceholders(db, table, some),
       )

@@ -70,7 +70,7 @@ class ServerCompiler extends MysqlQueryCompiler {
   }
 }
 
-export function serverDialect(url: string): Dialect {
+export function createMysqlDialect(url: string): Dialect {
   const serverUrl = parseServerUrl(url)
   if (serverUrl.problems.length > 0) throw new Error(serverUrl.problems.join('; '))
   const servers: DatabaseServers = {hosts: [], isCluster: false, answeredAt: 0}

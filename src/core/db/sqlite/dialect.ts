@@ -19,7 +19,7 @@ import {createCommittedReader, type DirectReader} from './committed-reads.ts'
 import {createPageCacheResizer, defaultPageCacheKb} from './growing-cache.ts'
 import {createLargeCommitter} from './large-commits.ts'
 import {createSharedCommitter} from './shared-commits.ts'
-import {readRowsAsArrays, type SqliteHandle, statementCache} from './statements.ts'
+import {createStatementCache, readRowsAsArrays, type SqliteHandle} from './statements.ts'
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${defaultPageCacheKb};`
 
@@ -27,14 +27,14 @@ const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA ca
 export function connectSqlite(file: string, pragmas: string): SqliteHandle {
   const db = new DatabaseSync(file)
   db.exec(pragmas + settings)
-  return {db, statement: statementCache(db), close: () => db.close()}
+  return {db, statement: createStatementCache(db), close: () => db.close()}
 }
 
 /**
  * Opens a connection that syncs to disk only when it is closed. Use it to fill a new file that is discarded if left
  * unfinished.
  */
-export function connectUnsynced(file: string, pragmas: string): SqliteHandle {
+export function connectSqliteWithoutDiskSync(file: string, pragmas: string): SqliteHandle {
   const {db, statement} = connectSqlite(file, pragmas)
   db.exec('PRAGMA synchronous = OFF; PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 10000')
   const close = () => {
@@ -70,7 +70,7 @@ class EmbeddedCompiler extends SqliteQueryCompiler {
   }
 }
 
-export function embeddedDialect(file: string, open = connectSqlite): {dialect: Dialect; read: DirectReader} {
+export function createSqliteDialect(file: string, open = connectSqlite): {dialect: Dialect; read: DirectReader} {
   // `secure_delete` overwrites deleted data, so that a destroyed record cannot be recovered from the file.
   const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')

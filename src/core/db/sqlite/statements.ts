@@ -36,7 +36,7 @@ const maxCharacters = 800_000
  * Creates a function that returns the cached prepared statement for an SQL text. Use each statement immediately,
  * because the least recently used ones are closed to make room.
  */
-export function statementCache(db: DatabaseSync, capacity = maxCharacters): StatementCache {
+export function createStatementCache(db: DatabaseSync, capacity = maxCharacters): StatementCache {
   const statements = new Map<string, CachedSqliteStatement & {usedAt: number}>()
   let characters = 0
   let uses = 0

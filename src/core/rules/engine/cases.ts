@@ -5,7 +5,7 @@ import {Refusal} from '#lib'
 import {shippedCalendar} from '#thai'
 import type {Catalogue} from './catalogue.ts'
 import {evaluateRule} from './evaluate.ts'
-import {isPracticeDeparture, outcomeName} from './missed.ts'
+import {isBreachOfPracticeOnly, toDisplayedOutcome} from './missed.ts'
 
 /**
  * A failed test case. `actual` is the outcome found, or `dueOn` or `nextOn` if only that date differs. `problems` says
@@ -42,9 +42,13 @@ async function findCaseFailure(catalogue: Catalogue, rule: Rule, one: RuleCase):
       calendar: shippedCalendar(),
     })
     if (found.outcome !== one.expect) return {...identity, expected: one.expect, actual: found.outcome}
-    const missed = isPracticeDeparture(rule, found)
+    const missed = isBreachOfPracticeOnly(rule, found)
     if (one.missed !== undefined && one.missed !== missed)
-      return {...identity, expected: outcomeName(one.expect, one.missed), actual: outcomeName(found.outcome, missed)}
+      return {
+        ...identity,
+        expected: toDisplayedOutcome(one.expect, one.missed),
+        actual: toDisplayedOutcome(found.outcome, missed),
+      }
     const day = (['dueOn', 'nextOn'] as const).find((name) => one[name] !== undefined && one[name] !== found[name])
     return day ? {...identity, expected: `${day} ${one[day]}`, actual: `${day} ${found[day]}`} : null
   } catch (error) {

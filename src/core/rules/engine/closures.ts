@@ -6,8 +6,8 @@ import {
   type FactReference,
   type Facts,
   type FactValue,
-  isParameter,
-  isReference,
+  isFactReference,
+  isParameterReference,
   listRuleComparisons,
   listVersionConditions,
   type Operand,
@@ -122,8 +122,8 @@ function compileReason(leaf: RuleComparison, terms: Terms): Resolver<EvaluationR
 }
 
 function compileOperand(operand: Operand, terms: Terms): Resolver<FactValue> {
-  if (isReference(operand)) return compileReference(operand, terms)
-  if (!isParameter(operand)) return () => operand
+  if (isFactReference(operand)) return compileReference(operand, terms)
+  if (!isParameterReference(operand)) return () => operand
   const name = operand.parameter
   return (context) => context.parameters[name]
 }

@@ -13,7 +13,7 @@ import type {Catalogue} from './catalogue.ts'
 import {computeJsonFingerprint} from './fingerprint.ts'
 import {isObject} from './read-reference.ts'
 import {buildRuleVersion, parseVersionLogic} from './read-version.ts'
-import {type FormerFacts, formerFacts, supersededConditions} from './released-rules.ts'
+import {type LegacyRuleFormat, legacyFormatsByRule, supersededConditions} from './released-rules.ts'
 
 type FileVersion = RuleFile['versions'][number]
 
@@ -69,9 +69,9 @@ function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersio
  * information. For example, it gives the date on which a yearly duty was last done, but not for which year, so a result
  * that used to be 'met' would become 'due'.
  */
-export function adaptRuleToFacts({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
+export function adaptRuleToInputFormat({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
   const isGiven = (name: string) => isObject(facts) && facts[name] !== undefined
-  for (const former of formerFacts[rule.id] ?? []) {
+  for (const former of legacyFormatsByRule[rule.id] ?? []) {
     const subject = subjects.get(former.subject)
     if (!subject || former.replacedBy.some(isGiven)) continue
     if ((former.recognisedBy ?? Object.keys(subject.facts)).some(isGiven)) return withConditions(rule, subject, former)
@@ -83,7 +83,7 @@ export function adaptRuleToFacts({subjects}: Catalogue, rule: Rule, facts: unkno
  * Returns a copy of the rule with the subject and conditions of an earlier release.
  * @throws CatalogueError if the conditions name a fact or parameter that no longer exists
  */
-function withConditions(rule: Rule, subject: Subject, {conditions}: FormerFacts): Rule {
+function withConditions(rule: Rule, subject: Subject, {conditions}: LegacyRuleFormat): Rule {
   const problems: CatalogueProblem[] = []
   const versions = rule.file.versions.map(({from, to, parameters, settings}) => {
     const version = {from, to, parameters, settings, ...conditions}

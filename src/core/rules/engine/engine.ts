@@ -5,8 +5,8 @@ import {
   type EvaluationReason,
   type FactReference,
   type FactValue,
-  isParameter,
-  isReference,
+  isFactReference,
+  isParameterReference,
   listRuleComparisons,
   listVersionConditions,
   type Operand,
@@ -88,7 +88,7 @@ const collectReferences = (conditions: RuleCondition[]): Map<string, FactReferen
   new Map(
     conditions
       .flatMap(listRuleComparisons)
-      .flatMap((leaf) => (isReference(leaf.value) ? [leaf, leaf.value] : [leaf]))
+      .flatMap((leaf) => (isFactReference(leaf.value) ? [leaf, leaf.value] : [leaf]))
       .map((reference) => [referenceId(reference), reference]),
   )
 
@@ -104,8 +104,8 @@ function toEngineCondition(condition: RuleCondition): object {
 }
 
 function operandForEngine(operand: Operand): unknown {
-  if (isReference(operand)) return {fact: referenceId(operand)}
-  return isParameter(operand) ? {fact: parameterId(operand.parameter)} : operand
+  if (isFactReference(operand)) return {fact: referenceId(operand)}
+  return isParameterReference(operand) ? {fact: parameterId(operand.parameter)} : operand
 }
 
 /**

@@ -5,15 +5,15 @@ import {invalid, type Problem} from '#lib'
 import type {Calendar, Day} from '#thai'
 import type {Catalogue} from './catalogue.ts'
 import {getCompiledConditions} from './closures.ts'
-import {evaluateByEngine} from './evaluate.ts'
-import {collectVerdictReasons, decideVerdict, nothingMissing, type RuleVerdict} from './judge.ts'
+import {evaluateWithJsonRulesEngine} from './evaluate.ts'
+import {collectVerdictReasons, decideVerdict, noMissingRuleData, type RuleVerdict} from './judge.ts'
 import {
+  type CandidateRulePeriod,
   findPeriodsInForce,
   listRulePeriods,
   type OfficeParameter,
-  type PeriodCandidate,
+  type RuleEvaluationInput,
   type RulePeriod,
-  type SubjectSituation,
 } from './periods.ts'
 import {parseSubjectFacts, validateAsOfDate} from './read-facts.ts'
 
@@ -92,7 +92,7 @@ async function evaluateSubject(
   const situation = {asOf, calendar, facts}
   for (const {rule, periods} of judgings) {
     const plain = tryFastEvaluation(id, rule, periods, situation)
-    into.push(plain ?? toSubjectEvaluation(id, rule, await evaluateByEngine(rule, periods, situation)))
+    into.push(plain ?? toSubjectEvaluation(id, rule, await evaluateWithJsonRulesEngine(rule, periods, situation)))
   }
 }
 
@@ -104,7 +104,7 @@ function tryFastEvaluation(
   id: string,
   rule: Rule,
   periods: RulePeriod[],
-  situation: SubjectSituation,
+  situation: RuleEvaluationInput,
 ): SubjectEvaluation | null {
   const candidates = findPeriodsInForce(periods, situation)
   const [candidate] = candidates
@@ -127,11 +127,11 @@ class LazyEvaluation implements SubjectEvaluation {
   readonly dueOn: Day | null
   readonly nextOn: Day | null
   readonly parameters: Evaluation['parameters']
-  readonly missing = nothingMissing
+  readonly missing = noMissingRuleData
   readonly #rule: Rule
-  readonly #candidate: PeriodCandidate
+  readonly #candidate: CandidateRulePeriod
 
-  constructor(id: string, rule: Rule, candidate: PeriodCandidate, {outcome, dueOn, nextOn}: RuleVerdict) {
+  constructor(id: string, rule: Rule, candidate: CandidateRulePeriod, {outcome, dueOn, nextOn}: RuleVerdict) {
     const {version, fingerprint, parameters} = candidate.period
     this.id = id
     this.rule = rule.id

@@ -5,14 +5,14 @@ import {invalid, type Message, Refusal} from '#lib'
 import type {Calendar, Day} from '#thai'
 import type {Catalogue} from './catalogue.ts'
 import {type ConditionEvaluator, getCompiledConditions} from './closures.ts'
-import {buildEvaluation, decideVerdict, evaluationWithoutVersion, mergeVersionEvaluations} from './judge.ts'
+import {buildEvaluation, buildRuleNotInForceResult, decideVerdict, mergeVersionEvaluations} from './judge.ts'
 import {
+  type CandidateRulePeriod,
   findPeriodsInForce,
   listRulePeriods,
   type OfficeParameter,
-  type PeriodCandidate,
+  type RuleEvaluationInput,
   type RulePeriod,
-  type SubjectSituation,
 } from './periods.ts'
 import {parseSubjectFacts, validateAsOfDate} from './read-facts.ts'
 
@@ -39,7 +39,7 @@ export async function evaluateRule(
   if (wrongDay) throw invalid([wrongDay])
   const read = parseSubjectFacts(rule.subject, request.facts, asOf)
   if (!read.ok) throw invalid(read.problems)
-  return evaluateByEngine(rule, listRulePeriods(rule, officeParameters), {asOf, calendar, facts: read.facts})
+  return evaluateWithJsonRulesEngine(rule, listRulePeriods(rule, officeParameters), {asOf, calendar, facts: read.facts})
 }
 
 /**
@@ -61,10 +61,10 @@ let engine: Promise<typeof import('./engine.ts')> | undefined
 /**
  * Evaluates a rule with json-rules-engine, which is imported on the first call. The facts must already be validated.
  */
-export const evaluateByEngine = async (
+export const evaluateWithJsonRulesEngine = async (
   rule: Rule,
   periods: readonly RulePeriod[],
-  around: SubjectSituation,
+  around: RuleEvaluationInput,
 ): Promise<Evaluation> => {
   engine ??= import('./engine.ts')
   const {runRulesEngine} = await engine
@@ -77,10 +77,10 @@ export const evaluateByEngine = async (
  * Evaluates a rule with its compiled conditions. This is faster than `evaluateWithJsonRulesEngine`, and a test checks
  * that both give the same result.
  */
-export function evaluateByClosures(
+export function evaluateCompiledRule(
   rule: Rule,
   periods: readonly RulePeriod[],
-  situation: SubjectSituation,
+  situation: RuleEvaluationInput,
 ): Evaluation {
   const candidates = findPeriodsInForce(periods, situation)
   return combineCandidateResults(
@@ -91,21 +91,25 @@ export function evaluateByClosures(
 }
 
 /** Returns only a rule's outcome. It skips the reasons, which take longer to collect than the outcome itself. */
-export function outcomeByClosures(rule: Rule, periods: readonly RulePeriod[], situation: SubjectSituation): Outcome {
+export function computeRuleOutcome(
+  rule: Rule,
+  periods: readonly RulePeriod[],
+  situation: RuleEvaluationInput,
+): Outcome {
   const [only, other] = findPeriodsInForce(periods, situation)
   return (
     only && !other
       ? decideVerdict(only, getCompiledConditions(only.period.version))
-      : evaluateByClosures(rule, periods, situation)
+      : evaluateCompiledRule(rule, periods, situation)
   ).outcome
 }
 
 function combineCandidateResults(
   rule: Rule,
-  candidates: readonly PeriodCandidate[],
+  candidates: readonly CandidateRulePeriod[],
   trials: readonly ConditionEvaluator[],
 ): Evaluation {
-  if (candidates.length === 0) return evaluationWithoutVersion(rule)
+  if (candidates.length === 0) return buildRuleNotInForceResult(rule)
   const evaluations = candidates.map((candidate, place) => buildEvaluation(rule, candidate, trials[place]!))
   return evaluations.length === 1 ? evaluations[0]! : mergeVersionEvaluations(candidates, evaluations, trials)
 }

@@ -3,7 +3,7 @@
 import {
   type Evaluation,
   type EvaluationReason,
-  isReference,
+  isFactReference,
   listReferencedFacts,
   listRuleComparisons,
   type MissingRuleData,
@@ -15,11 +15,11 @@ import {
 } from '#core/rules'
 import {type Calendar, type Day, yearOf} from '#thai'
 import {type ConditionEvaluator, type EvaluationContext, getCompiledConditions} from './closures.ts'
-import {type PeriodCandidate, resolveStepDate} from './periods.ts'
+import {type CandidateRulePeriod, resolveConditionalRuleDate} from './periods.ts'
 
 export type RuleVerdict = {outcome: Outcome; dueOn: Day | null; nextOn: Day | null}
 
-export const nothingMissing: MissingRuleData = {facts: [], holidayYears: []}
+export const noMissingRuleData: MissingRuleData = {facts: [], holidayYears: []}
 
 /**
  * Decides the outcome of one rule version for a record. If the `applies` condition is false, the outcome is
@@ -27,16 +27,16 @@ export const nothingMissing: MissingRuleData = {facts: [], holidayYears: []}
  * unless the `tooLateWhen` condition shows that it can no longer be fulfilled.
  */
 export function decideVerdict(
-  {period: {version}, around}: PeriodCandidate,
+  {period: {version}, around}: CandidateRulePeriod,
   evaluator: ConditionEvaluator,
 ): RuleVerdict {
   const applies = version.applies ? evaluator.holds(version.applies, around) : true
   if (applies === false) return {outcome: 'not-applicable', dueOn: null, nextOn: null}
-  const due = resolveStepDate(version.dueOn, version, evaluator, around)
+  const due = resolveConditionalRuleDate(version.dueOn, version, evaluator, around)
   const verdict = (outcome: Outcome, nextOn: Day | null = null): RuleVerdict => ({outcome, dueOn: due ?? null, nextOn})
   if (applies === undefined) return verdict('undecided')
   const requires = evaluator.holds(version.requires, around)
-  if (requires) return verdict('met', resolveStepDate(version.nextOn, version, evaluator, around) ?? null)
+  if (requires) return verdict('met', resolveConditionalRuleDate(version.nextOn, version, evaluator, around) ?? null)
   if (requires === undefined) return verdict('undecided')
   const tooLate = version.tooLateWhen ? evaluator.holds(version.tooLateWhen, around) : false
   if (tooLate || due === null || (due !== undefined && due < around.asOf)) return verdict('breached')
@@ -44,7 +44,7 @@ export function decideVerdict(
 }
 
 /** The evaluation of a rule that had no version in force. */
-export const evaluationWithoutVersion = (rule: Rule): Evaluation => ({
+export const buildRuleNotInForceResult = (rule: Rule): Evaluation => ({
   rule: rule.id,
   version: null,
   fingerprint: null,
@@ -53,11 +53,11 @@ export const evaluationWithoutVersion = (rule: Rule): Evaluation => ({
   nextOn: null,
   parameters: {},
   reasons: [],
-  missing: nothingMissing,
+  missing: noMissingRuleData,
 })
 
 /** Builds the full evaluation for one candidate version of a rule: its outcome, reasons and missing facts. */
-export function buildEvaluation(rule: Rule, candidate: PeriodCandidate, evaluator: ConditionEvaluator): Evaluation {
+export function buildEvaluation(rule: Rule, candidate: CandidateRulePeriod, evaluator: ConditionEvaluator): Evaluation {
   const {period, around} = candidate
   const verdict = decideVerdict(candidate, evaluator)
   return {
@@ -67,12 +67,12 @@ export function buildEvaluation(rule: Rule, candidate: PeriodCandidate, evaluato
     ...verdict,
     parameters: period.parameters,
     reasons: collectVerdictReasons(candidate, evaluator),
-    missing: verdict.outcome === 'undecided' ? findMissingData(period.version, evaluator, around) : nothingMissing,
+    missing: verdict.outcome === 'undecided' ? findMissingData(period.version, evaluator, around) : noMissingRuleData,
   }
 }
 
 export const collectVerdictReasons = (
-  {period: {version}, around}: PeriodCandidate,
+  {period: {version}, around}: CandidateRulePeriod,
   evaluator: ConditionEvaluator,
 ): EvaluationReason[] =>
   decisiveConditions(version, evaluator, around).flatMap((condition) => evaluator.reasons(condition, around))
@@ -100,7 +100,7 @@ function findMissingData(
   const days = version.dueOn.map((step) => step.day)
   const years = new Set<number>()
   const watching = {...context, calendar: trackUncoveredYears(context.calendar, years)}
-  for (const reference of [...leaves, ...leaves.map((leaf) => leaf.value).filter(isReference), ...days])
+  for (const reference of [...leaves, ...leaves.map((leaf) => leaf.value).filter(isFactReference), ...days])
     getCompiledConditions(version).value(reference, watching)
   const facts = [...leaves, ...days].flatMap((reference) => listReferencedFacts(reference, version.terms))
   return {
@@ -138,7 +138,7 @@ const trackUncoveredYears = (calendar: Calendar, years: Set<number>): Calendar =
  * until the date that selects the version is recorded.
  */
 export function mergeVersionEvaluations(
-  candidates: readonly PeriodCandidate[],
+  candidates: readonly CandidateRulePeriod[],
   evaluations: readonly Evaluation[],
   evaluators: readonly ConditionEvaluator[],
 ): Evaluation {

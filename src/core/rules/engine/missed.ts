@@ -14,14 +14,14 @@ import {
 type Breach = Pick<Evaluation, 'outcome' | 'version' | 'reasons'>
 
 /** Whether a result has the outcome `breached` although no law is known to be broken. */
-export function isPracticeDeparture(rule: Rule, evaluation: Breach): boolean {
+export function isBreachOfPracticeOnly(rule: Rule, evaluation: Breach): boolean {
   if (evaluation.outcome !== 'breached') return false
   const {severity, citation, sentences} = rule
   if (severity === 'low' || citation.certainty === 'practice' || citation.certainty === 'doubtful') return true
   const isMarked = selectRuleSentence(sentences.breached, evaluation).missed === true
   const version = citation.numbers && rule.versions.find(({from}) => from === evaluation.version)
   if (!version) return isMarked
-  const own = unconfirmedNumbers(rule, version)
+  const own = listUnconfirmedRuleParameters(rule, version)
   if (own.length > 0) return isMarked || failsOnlyByParameters(own, version, evaluation)
   // A number in a rule, such as a count of days, is shipped as an editable setting while it is unverified. Check
   // whether all such numbers have since been verified against the legal text.
@@ -31,7 +31,7 @@ export function isPracticeDeparture(rule: Rule, evaluation: Breach): boolean {
 }
 
 /** Lists the parameters of a rule version whose values are not among those confirmed in the cited legal text. */
-export const unconfirmedNumbers = ({citation}: Rule, {parameters}: RuleVersion): string[] =>
+export const listUnconfirmedRuleParameters = ({citation}: Rule, {parameters}: RuleVersion): string[] =>
   Object.keys(parameters).filter((name) => citation.numbers?.[name]?.includes(Number(parameters[name])) === false)
 
 /** Whether the breach would disappear if the unconfirmed parameters named in `own` were not binding. */
@@ -57,5 +57,5 @@ function failsOnlyByParameters(
  * Returns the outcome as displayed, which selects its badge and its message in `outcome.json`. A breach that breaks no
  * law is shown as 'missed'.
  */
-export const outcomeName = (outcome: Outcome, missed: unknown): Outcome | 'missed' =>
+export const toDisplayedOutcome = (outcome: Outcome, missed: unknown): Outcome | 'missed' =>
   outcome === 'breached' && missed ? 'missed' : outcome

@@ -1,6 +1,6 @@
 // Finds which version of a rule, and which office-defined parameter values, apply to a subject.
 
-import type {Rule, RuleDateStep, RuleParameters, RuleVersion} from '#core/rules'
+import type {ConditionalRuleDate, Rule, RuleParameters, RuleVersion} from '#core/rules'
 import {addDays, type Day} from '#thai'
 import {type ConditionEvaluator, type EvaluationContext, getCompiledConditions} from './closures.ts'
 import {computeJsonFingerprint} from './fingerprint.ts'
@@ -27,9 +27,9 @@ export type RulePeriod = {
   parameters: RuleParameters
   fingerprint: string
 }
-export type PeriodCandidate = {period: RulePeriod; around: EvaluationContext}
+export type CandidateRulePeriod = {period: RulePeriod; around: EvaluationContext}
 /** The check date, calendar and facts of an evaluation, before a rule version and its parameters are chosen. */
-export type SubjectSituation = Omit<EvaluationContext, 'parameters'>
+export type RuleEvaluationInput = Omit<EvaluationContext, 'parameters'>
 
 /**
  * Lists a rule's periods in date order: its versions, split wherever an office-defined value begins or ends. Only
@@ -81,8 +81,8 @@ function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: Offic
  */
 export function findPeriodsInForce(
   periods: readonly RulePeriod[],
-  situation: SubjectSituation,
-): readonly PeriodCandidate[] {
+  situation: RuleEvaluationInput,
+): readonly CandidateRulePeriod[] {
   const [only] = periods
   if (only && periods.length === 1) return keepIfInForce(buildCandidate(only, situation))
   const candidates = periods.map((one) => buildCandidate(one, situation))
@@ -94,24 +94,24 @@ export function findPeriodsInForce(
   return found ? [found] : []
 }
 
-function keepIfInForce(candidate: PeriodCandidate): readonly PeriodCandidate[] {
+function keepIfInForce(candidate: CandidateRulePeriod): readonly CandidateRulePeriod[] {
   const day = findGoverningDate(candidate)
   return (day === undefined ? hasBegun(candidate) : contains(candidate.period, day)) ? [candidate] : []
 }
 
-const hasBegun = ({period, around}: PeriodCandidate): boolean => period.from <= around.asOf
+const hasBegun = ({period, around}: CandidateRulePeriod): boolean => period.from <= around.asOf
 
-const buildCandidate = (period: RulePeriod, {asOf, calendar, facts}: SubjectSituation): PeriodCandidate => ({
+const buildCandidate = (period: RulePeriod, {asOf, calendar, facts}: RuleEvaluationInput): CandidateRulePeriod => ({
   period,
   around: {asOf, calendar, facts, parameters: period.parameters},
 })
 
 const contains = ({from, to}: RulePeriod, day: Day): boolean => from <= day && (to === null || day <= to)
 
-function findGoverningDate({period: {version}, around}: PeriodCandidate): Day | undefined {
+function findGoverningDate({period: {version}, around}: CandidateRulePeriod): Day | undefined {
   const event = version.onDay === null ? null : (around.facts[version.onDay] as Day | null | undefined)
   if (event !== null) return event
-  const due = resolveStepDate(version.dueOn, version, getCompiledConditions(version), around)
+  const due = resolveConditionalRuleDate(version.dueOn, version, getCompiledConditions(version), around)
   return due === null ? around.asOf : due
 }
 
@@ -120,7 +120,7 @@ function findGoverningDate({period: {version}, around}: PeriodCandidate): Day | 
  * shortens a deadline. For example, the new version starts on 1 March. The old version gives 10 March, when it is no
  * longer in force, and the new version gives 20 February, when it was not yet in force.
  */
-const findVersionBeforeGap = (candidates: PeriodCandidate[], days: Day[]): PeriodCandidate | undefined =>
+const findVersionBeforeGap = (candidates: CandidateRulePeriod[], days: Day[]): CandidateRulePeriod | undefined =>
   candidates.find(({period: {to}}, place) => {
     const next = candidates[place + 1]
     return (
@@ -136,8 +136,8 @@ const findVersionBeforeGap = (candidates: PeriodCandidate[], days: Day[]): Perio
  * Calculates the date of the first step whose `when` is true. Returns null if no step applies, and undefined if the
  * date depends on a fact that is not recorded.
  */
-export function resolveStepDate(
-  steps: readonly RuleDateStep[],
+export function resolveConditionalRuleDate(
+  steps: readonly ConditionalRuleDate[],
   version: RuleVersion,
   trial: ConditionEvaluator,
   around: EvaluationContext,

@@ -17,9 +17,9 @@ import {type RuleOperator, ruleOperators} from './operators.ts'
 import {
   isCompatibleFactType,
   isObject,
+  parseFactReference,
+  parseRuleParameterName,
   type RuleParseScope,
-  readParameter,
-  readReference,
   reportAndReturnFalse,
   reportAndReturnNull,
   reportUnknownName,
@@ -81,7 +81,7 @@ function readLeaf(
   nonNullFacts: NonNullFacts,
 ): RuleComparison | null {
   if (!checkAllowedKeys(node, ['fact', 'params', 'operator', 'value'], property, scope)) return null
-  const left = readReference(node, property, scope)
+  const left = parseFactReference(node, property, scope)
   const name = node.operator
   if (typeof name !== 'string') return reportAndReturnNull(scope, `${property}.operator`, 'missing')
   const operator = Object.hasOwn(ruleOperators, name) ? ruleOperators[name] : undefined
@@ -144,11 +144,16 @@ function readNamedValue(
 ): Operand | undefined {
   if ('parameter' in node) {
     if (!checkAllowedKeys(node, ['parameter'], property, scope)) return undefined
-    const name = readParameter(node.parameter, wanted === 'int' ? 'number' : wanted, `${property}.parameter`, scope)
+    const name = parseRuleParameterName(
+      node.parameter,
+      wanted === 'int' ? 'number' : wanted,
+      `${property}.parameter`,
+      scope,
+    )
     return name === null ? undefined : {parameter: name}
   }
   if (!checkAllowedKeys(node, ['fact', 'params'], property, scope)) return undefined
-  const reference = readReference(node, property, scope)
+  const reference = parseFactReference(node, property, scope)
   if (!reference) return undefined
   if (isCompatibleFactType(wanted, reference.type)) return reference.it
   return void scope.report(property, 'wrongType', {wanted, given: reference.type})

@@ -43,7 +43,7 @@ export function typeOfParameter(value: unknown): FactType {
 }
 
 /** Parses `{fact}` or `{fact, params}`. Reports the problem and returns null if the reference is invalid. */
-export function readReference(
+export function parseFactReference(
   node: Record<string, unknown>,
   property: string,
   scope: RuleParseScope,
@@ -99,7 +99,7 @@ function readArgument(
   property: string,
   scope: RuleParseScope,
 ): TermArgument | null {
-  if (declared.from === 'parameter') return readParameter(written, declared.type, property, scope)
+  if (declared.from === 'parameter') return parseRuleParameterName(written, declared.type, property, scope)
   if (declared.from === 'fact') return readFactArgument(declared, written, property, scope)
   if (!Array.isArray(written) || written.length === 0) return reportAndReturnNull(scope, property, 'listOfFacts')
   const read = written.map((one, place) => readFactArgument(declared, one, `${property}[${place}]`, scope))
@@ -114,7 +114,7 @@ function readFactArgument(
 ): string | FactReference | null {
   if (typeof written !== 'string' && !(isObject(written) && declared.from === 'fact'))
     return reportAndReturnNull(scope, property, 'nameOfFact')
-  const reference = readReference(typeof written === 'string' ? {fact: written} : written, property, scope)
+  const reference = parseFactReference(typeof written === 'string' ? {fact: written} : written, property, scope)
   if (!reference) return null
   if (!isCompatibleFactType(declared.type, reference.type))
     return reportAndReturnNull(scope, property, 'wrongType', {wanted: declared.type, given: reference.type})
@@ -125,7 +125,7 @@ function readFactArgument(
  * Checks that `written` names a parameter of the rule version with a suitable type. Returns the name, or null after
  * reporting the problem.
  */
-export function readParameter(
+export function parseRuleParameterName(
   written: unknown,
   wanted: FactType,
   property: string,

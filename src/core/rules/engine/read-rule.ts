@@ -1,7 +1,6 @@
 // Reads one rule file with its cases, and reports everything that is wrong with both.
 
 import {
-  casesSchema,
   listRuleComparisons,
   listVersionConditions,
   type ReportCatalogueProblem,
@@ -11,6 +10,7 @@ import {
   reportSchemaIssues,
   ruleAuthorities,
   ruleSchema,
+  ruleTestCasesSchema,
   type Subject,
 } from '#core/rules'
 import {addDays} from '#thai'
@@ -32,7 +32,7 @@ export function readRule(
 ): Rule | null {
   const file = ruleSchema.safeParse(source.rule, {reportInput: true})
   if (!file.success) reportSchemaIssues(file.error, report)
-  const cases = casesSchema.safeParse(source.cases, {reportInput: true})
+  const cases = ruleTestCasesSchema.safeParse(source.cases, {reportInput: true})
   if (source.cases === undefined) reportCases('', 'noCases')
   else if (!cases.success) reportSchemaIssues(cases.error, reportCases)
   const subject = resolveSubject(source.rule, subjects, report)

@@ -1,10 +1,10 @@
 // Reads one dated version of a rule: its parameters, its conditions and its deadlines.
 import {
   builtInTerms,
+  type ConditionalRuleDate,
   findFactDeclaration,
   type ReportCatalogueProblem,
   type RuleCondition,
-  type RuleDateStep,
   type RuleFile,
   type RuleParameters,
   type RuleVersion,
@@ -15,9 +15,9 @@ import {computeJsonFingerprint} from './fingerprint.ts'
 import {parseRootCondition} from './read-condition.ts'
 import {
   isObject,
+  parseFactReference,
+  parseRuleParameterName,
   type RuleParseScope,
-  readParameter,
-  readReference,
   reportAndReturnNull,
   reportUnknownName,
   typeOfParameter,
@@ -56,7 +56,7 @@ export function parseVersionLogic(
   const dueOn = readSteps(raw.dueOn, `${property}.dueOn`, scope)
   const nextOn = readSteps(raw.nextOn, `${property}.nextOn`, scope)
   for (const [place, name] of (Array.isArray(raw.alsoUsed) ? raw.alsoUsed : []).entries())
-    readParameter(name, 'number', `${property}.alsoUsed[${place}]`, scope)
+    parseRuleParameterName(name, 'number', `${property}.alsoUsed[${place}]`, scope)
   for (const name of scope.parameters.keys())
     if (!scope.used.has(name)) report(`${property}.parameters.${name}`, 'unusedParameter', {name})
   if (onDay === undefined || applies === noCondition || requires === noCondition || tooLateWhen === noCondition)
@@ -90,23 +90,23 @@ function optionalRoot(
  * Parses a date definition: the short form `{than, months}`, `{fact, params}`, or a list of these with `when`
  * conditions, of which the first true one applies.
  */
-function readSteps(written: unknown, property: string, scope: RuleParseScope): RuleDateStep[] | null {
+function readSteps(written: unknown, property: string, scope: RuleParseScope): ConditionalRuleDate[] | null {
   if (written === undefined) return []
   if (!Array.isArray(written)) return asList(readStep(written, property, scope))
   if (written.length === 0) return reportAndReturnNull(scope, property, 'emptyList')
   const steps = written.map((one, index) => readStep(one, `${property}[${index}]`, scope))
   const early = written.findIndex((one, index) => index < written.length - 1 && isObject(one) && !('when' in one))
   if (early >= 0) return reportAndReturnNull(scope, `${property}[${early}]`, 'stepNeverReached')
-  return steps.every((step) => step !== null) ? (steps as RuleDateStep[]) : null
+  return steps.every((step) => step !== null) ? (steps as ConditionalRuleDate[]) : null
 }
 
-const asList = (step: RuleDateStep | null): RuleDateStep[] | null => (step ? [step] : null)
+const asList = (step: ConditionalRuleDate | null): ConditionalRuleDate[] | null => (step ? [step] : null)
 
-function readStep(written: unknown, property: string, scope: RuleParseScope): RuleDateStep | null {
+function readStep(written: unknown, property: string, scope: RuleParseScope): ConditionalRuleDate | null {
   if (!isObject(written)) return reportAndReturnNull(scope, property, 'notDay')
   const {when, ...rest} = written
   const node = 'fact' in rest ? rest : {fact: 'later', params: rest as Record<string, TermArgument>}
-  const day = readReference(node, property, scope)
+  const day = parseFactReference(node, property, scope)
   const condition = when === undefined ? undefined : parseRootCondition(when, `${property}.when`, scope)
   if (!day || condition === null) return null
   if (day.type !== 'date') return reportAndReturnNull(scope, property, 'wrongType', {wanted: 'date', given: day.type})

@@ -2,12 +2,12 @@
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
 
 import type {RuleFile} from '#core/rules'
-import {formerAuditPlanFacts} from './former-facts/audit-plan.ts'
-import {formerCentreFacts} from './former-facts/centre.ts'
-import {formerCommitteeFacts} from './former-facts/committee.ts'
-import {formerIntegrityFacts} from './former-facts/integrity.ts'
-import {formerPersonnelFacts} from './former-facts/personnel.ts'
-import {formerYearlyFacts} from './former-facts/yearly.ts'
+import {legacyAuditPlanRuleConditions} from './former-facts/audit-plan.ts'
+import {legacyComplaintCentreRuleConditions} from './former-facts/centre.ts'
+import {legacyCommitteeRuleConditions} from './former-facts/committee.ts'
+import {legacyIntegrityRuleConditions} from './former-facts/integrity.ts'
+import {legacyPersonnelRuleConditions} from './former-facts/personnel.ts'
+import {legacyYearlyRuleConditions} from './former-facts/yearly.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -77,7 +77,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
  * conditions are written differently, but the duty, numbers and citation are the same. An office that has confirmed one
  * of these editions need not confirm the others.
  */
-export const equivalentEditions: Readonly<Record<string, readonly string[]>> = {
+export const equivalentRuleFingerprints: Readonly<Record<string, readonly string[]>> = {
   'anti-corruption/disclosure-items-published': ['8e8cd2a5ed88922c', '126fa7a1cdd59b6e'],
   'civil-service/inquiry-time': ['9bf97178541bbc5e', 'b9b5ddcc1c82e1b7'],
   'civil-service/objection-decided': ['a778d23341cecdda', '52179a5acd52bec1'],
@@ -108,7 +108,7 @@ export const equivalentEditions: Readonly<Record<string, readonly string[]>> = {
  * The parameter values that earlier releases shipped, by rule and parameter. The permitted range of a parameter depends
  * on its shipped value, so an import also accepts values that were within range in those releases.
  */
-export const formerNumbers: Readonly<Record<string, Readonly<Record<string, readonly number[]>>>> = {
+export const legacyRuleParameterValues: Readonly<Record<string, Readonly<Record<string, readonly number[]>>>> = {
   'public-sector-development/agreement-complete': {days: [0]},
 }
 
@@ -116,7 +116,7 @@ export const formerNumbers: Readonly<Record<string, Readonly<Record<string, read
  * An input format that an earlier release accepted for a rule, with the conditions that evaluated it. The current
  * conditions would reject such input or leave it undecided.
  */
-export type FormerFacts = {
+export type LegacyRuleFormat = {
   subject: string
   /** Input with one of these facts is in the former format. The default is every fact of `subject`. */
   recognisedBy?: readonly string[]
@@ -136,7 +136,7 @@ const doneWithinMonths = (fact: string) => ({all: [known(fact), onOrBefore('asOf
  * Builds the conditions that earlier releases used for a yearly duty. They checked only when the duty was last done,
  * whereas the current rule checks each year separately.
  */
-const byLatestAct = (subject: string, fact: string): FormerFacts => ({
+const byLatestAct = (subject: string, fact: string): LegacyRuleFormat => ({
   subject,
   replacedBy: ['countsFrom', 'doneOn'],
   conditions: {requires: doneWithinMonths(fact), nextOn: monthsAfter(fact)},
@@ -146,7 +146,7 @@ const byLatestAct = (subject: string, fact: string): FormerFacts => ({
  * Builds the conditions that earlier releases used for a recurring duty on an audit finding. They checked only when the
  * duty was last done, whereas the current rule checks each interval separately.
  */
-const byLatestOfFinding = (startsOn: string, latest: string): FormerFacts => {
+const byLatestOfFinding = (startsOn: string, latest: string): LegacyRuleFormat => {
   const next = {than: latest, days: 'days'}
   return {
     subject: 'audit-finding',
@@ -167,7 +167,7 @@ const byLatestOfFinding = (startsOn: string, latest: string): FormerFacts => {
  * Builds the conditions that earlier releases used for a deadline on an audit finding. They compared the deadline with
  * the date on which the finding was closed, whereas the current rule uses a separate completion date.
  */
-const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
+const byClosure = (appliesWith: string, deadline: object): LegacyRuleFormat => ({
   subject: 'audit-finding',
   recognisedBy: ['closedOn'],
   replacedBy: ['completedOn', 'completionVerified'],
@@ -179,13 +179,13 @@ const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
 })
 
 /** For each rule, its former formats of facts, oldest first. The first format that matches the input is used. */
-export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
-  ...formerAuditPlanFacts,
-  ...formerCentreFacts,
-  ...formerCommitteeFacts,
-  ...formerIntegrityFacts,
-  ...formerPersonnelFacts,
-  ...formerYearlyFacts,
+export const legacyFormatsByRule: Readonly<Record<string, readonly LegacyRuleFormat[]>> = {
+  ...legacyAuditPlanRuleConditions,
+  ...legacyComplaintCentreRuleConditions,
+  ...legacyCommitteeRuleConditions,
+  ...legacyIntegrityRuleConditions,
+  ...legacyPersonnelRuleConditions,
+  ...legacyYearlyRuleConditions,
   'comptroller-general/charter-reviewed-yearly': [
     {
       subject: 'audit-charter',

@@ -7,9 +7,9 @@ import {type Message, Refusal} from '#lib'
 import {type Day, shippedCalendar} from '#thai'
 import {type RuleCasesResult, runRuleCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
-import {adaptRuleToFacts} from './compatibility.ts'
+import {adaptRuleToInputFormat} from './compatibility.ts'
 import {evaluateRule, requireCatalogueRule} from './evaluate.ts'
-import {isPracticeDeparture} from './missed.ts'
+import {isBreachOfPracticeOnly} from './missed.ts'
 import {isObject} from './read-reference.ts'
 
 /** A command's output and exit status: 0 for success, 1 for a failed test or a breach, 2 for invalid input. */
@@ -96,7 +96,7 @@ async function evaluateEntry(
   const {rule, asOf, facts} = element
   if (typeof rule !== 'string') return {rule: null, error: formatMessage({key: 'rules.input.noRule'})}
   try {
-    const applicable = adaptRuleToFacts(catalogue, requireCatalogueRule(catalogue, rule), facts)
+    const applicable = adaptRuleToInputFormat(catalogue, requireCatalogueRule(catalogue, rule), facts)
     const rules = new Map([[rule, applicable]])
     const evaluation = await evaluateRule({...catalogue, rules}, rule, {
       asOf: asOf as Day,
@@ -106,7 +106,7 @@ async function evaluateEntry(
     const isLate = breachState(applicable, evaluation, {facts: facts as Facts, asOf: asOf as Day}) === 'late'
     return {
       ...evaluation,
-      ...(isPracticeDeparture(applicable, evaluation) && {missed: true}),
+      ...(isBreachOfPracticeOnly(applicable, evaluation) && {missed: true}),
       ...(isLate && {late: true}),
     }
   } catch (error) {

@@ -27,14 +27,14 @@ const pictureElements = new Set(['blip', 'imagedata', 'fill'])
 const maxNesting = 4
 
 /** Returns a copy without links. An embedded package is cleaned likewise, or emptied if that is not possible. */
-export async function removePackageLinks(file: Buffer, isEmbedded = false): Promise<Buffer> {
+export async function removeLinksFromZippedOfficeFile(file: Buffer, isEmbedded = false): Promise<Buffer> {
   const parts = await unzipParts(file)
   const cleaned = new Map<string, Buffer>()
   for (const [name, part] of parts) {
     const relationships = parts.get(posix.join(posix.dirname(name), '_rels', `${posix.basename(name)}.rels`))
     if (relationships) rejectLinkedPictures(part, relationships)
     if (!isEmbedded && part.toString('latin1', 0, 4) === 'PK\x03\x04')
-      cleaned.set(name, await removePackageLinks(part, true).catch(() => Buffer.alloc(0)))
+      cleaned.set(name, await removeLinksFromZippedOfficeFile(part, true).catch(() => Buffer.alloc(0)))
     else cleaned.set(name, name.includes('/embeddings/') ? Buffer.alloc(0) : cleanPart(part, 0))
   }
   return zipParts(cleaned)

@@ -6,8 +6,8 @@ import type {CellObject, WorkBook, WorkSheet} from '@e965/xlsx'
 import {ZipFile} from 'yazl'
 import {Refusal} from '#lib'
 import {type Cell, encryptedSheetRefusal, type Sheet, type SheetLimits, unreadableBinaryRefusal} from '#lib/sheets'
-import {numberCell} from './cell-value.ts'
-import {builtInCodes, type NumberFormat, parseNumberFormat} from './number-format.ts'
+import {parseNumericCell} from './cell-value.ts'
+import {excelBuiltInFormatCodes, type NumberFormat, parseNumberFormat} from './number-format.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import {openZipParts} from './zip-parts.ts'
 
@@ -33,7 +33,7 @@ const inflation = 4
  */
 export async function parseBinarySheets(bytes: Uint8Array, limits: SheetLimits): Promise<Sheet[]> {
   try {
-    for (const [id, code] of builtInCodes) SSF.load(code, id)
+    for (const [id, code] of excelBuiltInFormatCodes) SSF.load(code, id)
     const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
     return convertSheets(
       read(file.toString('latin1', 0, 2) === 'PK' ? await repackUncompressed(file, limits) : file, {...options}),
@@ -52,7 +52,7 @@ async function repackUncompressed(bytes: Uint8Array, limits: SheetLimits): Promi
   const parts = await openZipParts(bytes, Math.min(limits.inflatedBytes, limits.binaryBytes * inflation))
   const zip = new ZipFile()
   for (const name of parts.names.filter((each) => /^(\[|_rels\/|docprops\/|xl\/).*\.(bin|xml|rels|vml)$/.test(each))) {
-    const before = name === 'xl/styles.bin' ? builtInCodes.map(formatRecord) : []
+    const before = name === 'xl/styles.bin' ? excelBuiltInFormatCodes.map(formatRecord) : []
     zip.addBuffer(Buffer.concat([...before, ...(await Array.fromAsync(parts.read(name)))]), name, {compress: false})
   }
   zip.end()
@@ -108,5 +108,5 @@ function convertCell({t: type, v: value, z: code}: CellObject, from1904: boolean
   if (type === 'b') return value ? 'TRUE' : 'FALSE'
   if (typeof value !== 'number') return String(value)
   if (!formats.has(code)) formats.set(code, parseNumberFormat(String(code ?? '')))
-  return numberCell(value, formats.get(code), from1904, String(value))
+  return parseNumericCell(value, formats.get(code), from1904, String(value))
 }

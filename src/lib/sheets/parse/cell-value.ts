@@ -1,5 +1,5 @@
 // Reads the value of one cell of a workbook from its type, style, value and formula.
-import {type Cell, corruptSheetRefusal, isoToDateCell, plainDigits, serialToDateCell} from '#lib/sheets'
+import {type Cell, corruptSheetRefusal, formatNumberWithoutExponent, isoToDateCell, serialToDateCell} from '#lib/sheets'
 import {applyDigitPattern, type NumberFormat} from './number-format.ts'
 import {unescapeText} from './shared-strings.ts'
 import type {SheetCellStyles} from './styles.ts'
@@ -39,7 +39,7 @@ export function parseXlsxCell(
   if (type === 'b') return value === '1' || value === 'true' ? 'TRUE' : 'FALSE'
   if (type === 'e') return {bad: 'error', text: value}
   if (type === 'd') return isoToDateCell(value)
-  return numberCell(Number(value), format, context.from1904, value)
+  return parseNumericCell(Number(value), format, context.from1904, value)
 }
 
 function sharedText(value: string, strings: Texts): Cell {
@@ -49,12 +49,17 @@ function sharedText(value: string, strings: Texts): Cell {
 }
 
 /** Interprets a number according to its format: as a date, a percentage, a digit pattern or a plain number. */
-export function numberCell(number: number, format: NumberFormat | undefined, from1904: boolean, written: string): Cell {
+export function parseNumericCell(
+  number: number,
+  format: NumberFormat | undefined,
+  from1904: boolean,
+  written: string,
+): Cell {
   if (!Number.isFinite(number)) return {bad: 'error', text: written}
   if (format?.isDate) return serialToDateCell(number, from1904, format.isBuddhist)
-  if (format?.isPercent && Number.isFinite(number * 100)) return `${plainDigits(number * 100)}%`
+  if (format?.isPercent && Number.isFinite(number * 100)) return `${formatNumberWithoutExponent(number * 100)}%`
   if (format?.pattern && Number.isInteger(number) && number >= 0)
-    return applyDigitPattern(plainDigits(number), format.pattern)
+    return applyDigitPattern(formatNumberWithoutExponent(number), format.pattern)
   return number
 }
 

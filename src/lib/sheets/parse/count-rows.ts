@@ -1,6 +1,6 @@
 // Quickly rejects a large file with too many rows before its cells are parsed. Only rows that certainly have a value
 // are counted here, and the exact count follows during parsing.
-import {decodeTextChunks, tooManyRows} from '#lib/sheets'
+import {decodeTextChunks, tooManyRowsRefusal} from '#lib/sheets'
 import type {ZipParts} from './zip-parts.ts'
 
 /** Files smaller than this are not counted in advance, because parsing them takes only a moment. */
@@ -30,7 +30,7 @@ async function countRowTags(parts: ZipParts, sheets: readonly string[], maxRows:
       const xml = latin1(piece)
       const first = xml.indexOf(rowEnd) + rowEnd.length
       rows += countFilledRows(rest + xml.slice(0, first)) + countFilledRows(xml.slice(first))
-      if (rows > maxRows) throw tooManyRows(maxRows)
+      if (rows > maxRows) throw tooManyRowsRefusal(maxRows)
       rest = xml.slice(xml.lastIndexOf(rowEnd) + rowEnd.length)
     }
   }
@@ -72,6 +72,6 @@ export function assertCsvRowLimit(bytes: Uint8Array, maxRows: number): void {
   for (const line of lines) {
     for (let at = line.indexOf('"'); at >= 0; at = line.indexOf('"', at + 1)) quotes += 1
     if (quotes % 2 === 0 && /[\wก-๙]/.test(line)) rows += 1
-    if (rows > maxRows) throw tooManyRows(maxRows)
+    if (rows > maxRows) throw tooManyRowsRefusal(maxRows)
   }
 }

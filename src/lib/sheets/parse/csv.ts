@@ -1,6 +1,6 @@
 // Reads CSV files (RFC 4180) as spreadsheets and old systems write them.
 import {Refusal} from '#lib'
-import {decodeTextChunks, type Sheet, type SheetLimits, textCell} from '#lib/sheets'
+import {decodedTextToCell, decodeTextChunks, type Sheet, type SheetLimits} from '#lib/sheets'
 import {assertCsvRowLimit} from './count-rows.ts'
 import {findSeparator} from './separator.ts'
 import {SheetBuilder} from './sheet-builder.ts'
@@ -24,7 +24,7 @@ export function parseCsvSheets(bytes: Uint8Array, limits: SheetLimits): Sheet[] 
   assertCsvRowLimit(bytes, limits.rows)
   const built = new SheetBuilder(limits)
   for (const {row, cells} of records(text, pieces, named ?? findSeparator(text))) {
-    for (let at = 0; at < cells.length; at += 1) built.add(at, textCell(cells[at]!))
+    for (let at = 0; at < cells.length; at += 1) built.add(at, decodedTextToCell(cells[at]!))
     built.endRow(row)
   }
   built.endSheet('')

@@ -26,15 +26,15 @@ const thaiBuddhistCalendar = 7
 const maxCodeLength = 255
 
 /** Excel's built-in format IDs, each with a format code that Mukda interprets in the same way. */
-export const builtInCodes: readonly (readonly [id: number, code: string])[] = [
+export const excelBuiltInFormatCodes: readonly (readonly [id: number, code: string])[] = [
   ...builtInDates.map((id) => [id, 'd/m/yyyy'] as const),
   ...builtInPercents.map((id) => [id, '0%'] as const),
   [builtInBuddhist, 'd/m/bb'],
 ]
 
 /** Returns the number format for a built-in format ID, which has no code in the file. */
-export const builtInFormat = (id: number): NumberFormat =>
-  parseNumberFormat(builtInCodes.find(([each]) => each === id)?.[1] ?? '')
+export const getExcelBuiltInFormat = (id: number): NumberFormat =>
+  parseNumberFormat(excelBuiltInFormatCodes.find(([each]) => each === id)?.[1] ?? '')
 
 /** Reads a format code such as `[$-107041E]d mmm yyyy;@`, `#,##0.00` or `000-000-0000`. */
 export function parseNumberFormat(code: string): NumberFormat {

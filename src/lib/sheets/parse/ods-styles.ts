@@ -13,7 +13,7 @@ const maxParents = 20
  * Creates a style collector. Pass the tags of `styles.xml` and `content.xml` to `open`, then query styles by name with
  * the other methods.
  */
-export function odsStyles() {
+export function createOdsStyleCollector() {
   const styles = new Map<string | null, Style>()
   const formats = new Map<string | null, Format>()
   let style: Style = {parent: null, format: null}

@@ -2,15 +2,15 @@
 import {
   type Cell,
   encryptedSheetRefusal,
+  formatNumberWithoutExponent,
   isoToDateCell,
   maxCellCharacters,
-  plainDigits,
   type Sheet,
   type SheetLimits,
 } from '#lib/sheets'
-import {internCellText, numberCell} from './cell-value.ts'
+import {internCellText, parseNumericCell} from './cell-value.ts'
 import {parseNumberFormat} from './number-format.ts'
-import {odsStyles} from './ods-styles.ts'
+import {createOdsStyleCollector} from './ods-styles.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import {readCountAttribute, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 import {openZipParts} from './zip-parts.ts'
@@ -44,7 +44,7 @@ const defaultStyle = (attributes: string) => readXmlAttribute(attributes, 'table
 
 class OdsContentParser implements XmlSink {
   readonly built: SheetBuilder
-  readonly styles = odsStyles()
+  readonly styles = createOdsStyleCollector()
   readonly #maxColumns: number
   readonly #kept = new Map<string, string>()
   /** The nesting depth inside a skipped element, or 0 outside one. */
@@ -170,7 +170,7 @@ function parseOdsCell(attributes: string, shown: string, isBuddhist: boolean): C
  * in a phone number.
  */
 function parseOdsNumber(written: string, shown: string, isPercent: boolean): Cell {
-  const number = numberCell(Number(written), isPercent ? percent : undefined, false, written)
+  const number = parseNumericCell(Number(written), isPercent ? percent : undefined, false, written)
   if (typeof number !== 'number' || !/^(?=0|\d+[- ])\d[\d\- ]*\d$/.test(shown)) return number
-  return shown.replace(/\D/g, '').replace(/^0+(?=\d)/, '') === plainDigits(number) ? shown : number
+  return shown.replace(/\D/g, '').replace(/^0+(?=\d)/, '') === formatNumberWithoutExponent(number) ? shown : number
 }

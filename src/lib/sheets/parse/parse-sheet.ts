@@ -1,7 +1,7 @@
 // Reads a workbook or CSV file in the thread in which it is called.
 import {Refusal} from '#lib'
 import {
-  binaryTooLarge,
+  binaryWorkbookTooLargeRefusal,
   checkFileSize,
   detectSheetFormat,
   parseSheetsInWorker,
@@ -33,7 +33,7 @@ const readers: Record<SheetFormat, (bytes: Uint8Array, most: SheetLimits) => She
  * unreadable binary file, since it may still be readable as .xlsx.
  */
 async function readBinary(bytes: Uint8Array, most: SheetLimits): Promise<Sheet[]> {
-  if (bytes.length > most.binaryBytes) throw binaryTooLarge(most.binaryBytes)
+  if (bytes.length > most.binaryBytes) throw binaryWorkbookTooLargeRefusal(most.binaryBytes)
   try {
     return await parseSheetsInWorker(
       new URL('./binary-workbook.worker.ts', import.meta.url),

@@ -1,11 +1,11 @@
 // Reads the sheets of an .xlsx workbook in the thread in which it is called.
-import {type Sheet, type SheetLimits, tooManySheets} from '#lib/sheets'
+import {type Sheet, type SheetLimits, tooManySheetsRefusal} from '#lib/sheets'
 import {assertXlsxRowLimit} from './count-rows.ts'
 import {readSharedStrings} from './shared-strings.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import {readStyles} from './styles.ts'
 import {findWorkbookParts} from './workbook-parts.ts'
-import {worksheetSink} from './worksheet.ts'
+import {createWorksheetXmlHandler} from './worksheet.ts'
 import {scanXml} from './xml.ts'
 import {openZipParts} from './zip-parts.ts'
 
@@ -16,7 +16,7 @@ import {openZipParts} from './zip-parts.ts'
 export async function parseWorkbook(bytes: Uint8Array, limits: SheetLimits): Promise<Sheet[]> {
   const parts = await openZipParts(bytes, limits.inflatedBytes)
   const {sheets, sharedStrings, styles, from1904} = await findWorkbookParts(parts)
-  if (sheets.length > limits.sheets) throw tooManySheets(limits.sheets)
+  if (sheets.length > limits.sheets) throw tooManySheetsRefusal(limits.sheets)
   const visible = sheets.filter(({hidden}) => !hidden).map(({part}) => part)
   // Open the file again, so that the row count does not use up the decompression limit.
   await assertXlsxRowLimit(await openZipParts(bytes, limits.inflatedBytes), visible, limits.rows)
@@ -30,7 +30,7 @@ export async function parseWorkbook(bytes: Uint8Array, limits: SheetLimits): Pro
   }
   const built = new SheetBuilder(limits)
   for (const {name, part, hidden} of sheets) {
-    if (!hidden) await scanXml(parts.read(part), worksheetSink(context, built))
+    if (!hidden) await scanXml(parts.read(part), createWorksheetXmlHandler(context, built))
     built.endSheet(name, {from1904, hidden})
   }
   return built.sheets

@@ -6,7 +6,7 @@ import {isXmlTrue, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {
   const strings = new TextList()
   const struckStrings = new Set<number>()
-  const item = textCollector()
+  const item = createXlsxTextCollector()
   const sink: XmlSink = {
     open: item.open,
     close(name) {
@@ -25,7 +25,7 @@ export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {
  * Creates an XML handler that collects the text of an .xlsx string from its `<t>` elements. Phonetic guides (`<rPh>`)
  * are skipped.
  */
-export function textCollector() {
+export function createXlsxTextCollector() {
   let collected = ''
   let inText = false
   let inPhonetic = false

@@ -3,8 +3,8 @@ import {
   type Cell,
   clearCoveredCells,
   corruptSheetRefusal,
-  isBadCell,
-  isTextRow,
+  isUnreadableCell,
+  looksLikeHeadingRow,
   type MergedRange,
   maxCellCharacters,
   maxSheetRowNumber,
@@ -14,9 +14,9 @@ import {
   rowsPerPackedBlock,
   type Sheet,
   type SheetLimits,
-  tooManyColumns,
-  tooManyRows,
-  tooManySheets,
+  tooManyColumnsRefusal,
+  tooManyRowsRefusal,
+  tooManySheetsRefusal,
 } from '#lib/sheets'
 
 /**
@@ -24,7 +24,7 @@ import {
  * long input.
  */
 function limitCellLength(cell: Cell): Cell {
-  const text = isBadCell(cell) ? cell.text : cell
+  const text = isUnreadableCell(cell) ? cell.text : cell
   if (typeof text !== 'string' || text.length <= maxCellCharacters) return cell
   return {bad: 'error', text: `${text.slice(0, 20).toWellFormed()}…`}
 }
@@ -53,7 +53,7 @@ export class SheetBuilder {
   add(column: number, cell: Cell, struck = false, times = 1): void {
     if (cell === null) return
     if (!(column >= 0)) throw corruptSheetRefusal()
-    if (column + times > this.#most.columns) throw tooManyColumns(this.#most.columns)
+    if (column + times > this.#most.columns) throw tooManyColumnsRefusal(this.#most.columns)
     const cells = this.#cells
     while (cells.length < column) cells.push(null)
     for (let at = 0; at < times; at += 1) cells[column + at] = limitCellLength(cell)
@@ -63,7 +63,7 @@ export class SheetBuilder {
   endRow(row: number, hidden = false, times = 1): void {
     if (this.#cells.length === 0) return
     this.#counted += times
-    if (this.#counted > this.#most.rows) throw tooManyRows(this.#most.rows)
+    if (this.#counted > this.#most.rows) throw tooManyRowsRefusal(this.#most.rows)
     if (!Number.isInteger(row) || row < 1 || row + times - 1 > maxSheetRowNumber) throw corruptSheetRefusal()
     for (let at = 0; at < times; at += 1) {
       const ended: Row = {row: row + at, cells: this.#cells.slice()}
@@ -82,7 +82,7 @@ export class SheetBuilder {
       this.#packed.push({
         first: rows[0]!.row,
         last: rows.at(-1)!.row,
-        hasWords: rows.some(isTextRow),
+        hasWords: rows.some(looksLikeHeadingRow),
         bytes: packRows(rows),
       })
     this.#further = []
@@ -108,7 +108,7 @@ export class SheetBuilder {
   }
 
   endSheet(name: string, {from1904 = false, hidden = false} = {}): void {
-    if (this.sheets.length === this.#most.sheets) throw tooManySheets(this.#most.sheets)
+    if (this.sheets.length === this.#most.sheets) throw tooManySheetsRefusal(this.#most.sheets)
     const sheet: Sheet = {name, rows: clearCoveredCells(this.#rows, this.#merges), from1904}
     this.#pack()
     if (this.#packed.length > 0) sheet.packed = this.#packed

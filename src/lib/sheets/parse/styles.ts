@@ -1,5 +1,5 @@
 // Reads each cell style of a workbook: its number format, and whether its text is struck through.
-import {builtInFormat, type NumberFormat, parseNumberFormat} from './number-format.ts'
+import {getExcelBuiltInFormat, type NumberFormat, parseNumberFormat} from './number-format.ts'
 import {isXmlTrue, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 
 export type SheetCellStyle = NumberFormat & {struck: boolean}
@@ -40,6 +40,6 @@ export async function readStyles(pieces: AsyncIterable<Uint8Array>): Promise<She
   return styles
 }
 
-const findFormat = (id: number, codes: ReadonlyMap<number, NumberFormat>) => codes.get(id) ?? builtInFormat(id)
+const findFormat = (id: number, codes: ReadonlyMap<number, NumberFormat>) => codes.get(id) ?? getExcelBuiltInFormat(id)
 
 const readNumberAttribute = (attributes: string, name: string) => Number(readXmlAttribute(attributes, name) ?? 0)

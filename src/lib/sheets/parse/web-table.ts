@@ -1,6 +1,6 @@
 // Reads the HTML tables that central government systems export with the extension .xls. Every cell is read as text,
 // without guessing its type.
-import {corruptSheetRefusal, decodeText, type Sheet, type SheetLimits, textCell} from '#lib/sheets'
+import {corruptSheetRefusal, decodedTextToCell, decodeText, type Sheet, type SheetLimits} from '#lib/sheets'
 import {scanHtml} from './html.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import type {XmlSink} from './xml.ts'
@@ -116,7 +116,7 @@ class HtmlTableParser implements XmlSink {
   }
 
   #endCell(): void {
-    const cell = textCell(this.#text.replace(/[ \n]{2,}/g, (gap) => (gap.includes('\n') ? '\n' : ' ')).trim())
+    const cell = decodedTextToCell(this.#text.replace(/[ \n]{2,}/g, (gap) => (gap.includes('\n') ? '\n' : ' ')).trim())
     if (this.#ofCell !== null) {
       while ((this.#covered[this.#column] ?? 0) >= this.#row) this.#column += 1
       const left = this.#column

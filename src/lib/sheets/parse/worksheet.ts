@@ -2,7 +2,7 @@
 
 import {parseMergedRange} from '#lib/sheets'
 import {parseXlsxCell, type SheetContext} from './cell-value.ts'
-import {textCollector} from './shared-strings.ts'
+import {createXlsxTextCollector} from './shared-strings.ts'
 import type {SheetBuilder} from './sheet-builder.ts'
 import type {SheetCellStyle} from './styles.ts'
 import {isXmlTrue, readXmlAttribute, type XmlSink} from './xml.ts'
@@ -11,8 +11,8 @@ import {isXmlTrue, readXmlAttribute, type XmlSink} from './xml.ts'
  * Creates an XML handler that adds a worksheet's cells to `builder`. A row or cell without a position follows the
  * previous one.
  */
-export function worksheetSink(context: SheetContext, builder: SheetBuilder): XmlSink {
-  const inline = textCollector()
+export function createWorksheetXmlHandler(context: SheetContext, builder: SheetBuilder): XmlSink {
+  const inline = createXlsxTextCollector()
   let row = 0
   let hidden = false
   let column = -1

@@ -2,13 +2,13 @@
 import {
   type Cell,
   corruptSheetRefusal,
+  decodedTextToCell,
   decodeText,
   isoToDateCell,
   type Sheet,
   type SheetLimits,
-  textCell,
 } from '#lib/sheets'
-import {numberCell} from './cell-value.ts'
+import {parseNumericCell} from './cell-value.ts'
 import {parseNumberFormat} from './number-format.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import type {SheetCellStyle} from './styles.ts'
@@ -131,14 +131,14 @@ class Workbook implements XmlSink {
 
   #value(style: SheetCellStyle): Cell {
     const {attributes, type, text} = this.#cell
-    if (type === 'String') return textCell(text)
+    if (type === 'String') return decodedTextToCell(text)
     if (text.trim() === '') {
       const formula = readXmlAttribute(attributes, 'ss:Formula')
       return formula ? {bad: 'formula', text: formula} : null
     }
-    if (type === 'Number') return numberCell(Number(text), style, this.#from1904, text)
+    if (type === 'Number') return parseNumericCell(Number(text), style, this.#from1904, text)
     if (type === 'DateTime') return isoToDateCell(text.trim(), style.isBuddhist)
     if (type === 'Boolean') return isXmlTrue(text) ? 'TRUE' : 'FALSE'
-    return type === 'Error' ? {bad: 'error', text} : textCell(text)
+    return type === 'Error' ? {bad: 'error', text} : decodedTextToCell(text)
   }
 }

@@ -1,7 +1,7 @@
 // The parts of a zip file, inflated piece by piece and counted against one limit for the whole file.
 import {crc32, createInflateRaw} from 'node:zlib'
 import {type Entry, fromBufferPromise} from 'yauzl'
-import {corruptSheetRefusal, encryptedSheetRefusal, inflatedSizeRefusal} from '#lib/sheets'
+import {corruptSheetRefusal, encryptedSheetRefusal, unzippedSizeTooLargeRefusal} from '#lib/sheets'
 
 export type ZipParts = {
   /** The names of all parts, in lower case. */
@@ -29,7 +29,7 @@ export async function openZipParts(bytes: Uint8Array, maxInflated: number): Prom
   let inflated = 0
   const count = (piece: Uint8Array) => {
     inflated += piece.length
-    if (inflated > maxInflated) throw inflatedSizeRefusal(maxInflated)
+    if (inflated > maxInflated) throw unzippedSizeTooLargeRefusal(maxInflated)
   }
   return {
     names: [...found.keys()],

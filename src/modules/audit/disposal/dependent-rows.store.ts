@@ -1,5 +1,5 @@
 // Finds and deletes the rows that belong to an engagement, for when the engagement is destroyed.
-import {anyTable, inBatches, type Reader, type TableName, type Writer} from '#core'
+import {asUntypedDatabase, inBatches, type Reader, type TableName, type Writer} from '#core'
 import {documentRequestSubject} from '../fieldwork/request/document-request.ts'
 import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'
 import {findingEditionSubject} from '../follow-up/finding/edition/edition.ts'
@@ -8,7 +8,7 @@ import {
   progressFilesSubject,
   verificationFilesSubject,
 } from '../follow-up/finding/follow-up/follow-up.ts'
-import {sourceReplyFileSubject} from '../follow-up/finding/others/others.ts'
+import {externalReplyFileSubject} from '../follow-up/finding/others/others.ts'
 import {tortStepFileSubject} from '../follow-up/tort/tort.store.ts'
 
 /**
@@ -58,7 +58,7 @@ export const engagementDependentTables: readonly DependentTable[] = [
   findingChild('resultFinding', {words: []}),
   findingChild('findingResponse', {subjects: [responseFilesSubject]}),
   findingChild('followUp', {subjects: [progressFilesSubject, verificationFilesSubject]}),
-  findingChild('sourceReply', {subjects: [sourceReplyFileSubject]}),
+  findingChild('sourceReply', {subjects: [externalReplyFileSubject]}),
   findingChild('ledgerFinding', {words: []}),
   findingChild('tortCase', {subjects: ['TortCase']}),
   childTableFactory('tortCase', 'caseId')('tortStep', {subjects: [tortStepFileSubject]}),
@@ -79,7 +79,7 @@ async function selectDependentRows(
 ) {
   const rows: Record<string, unknown>[][] = []
   await inBatches(ids.get(of) ?? [], async (some) => {
-    const query = anyTable(db)
+    const query = asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .where(by, 'in', some)
     rows.push(await (column ? query.select(column).distinct() : query.selectAll()).execute())
@@ -110,7 +110,7 @@ export async function loadEngagementTextRows(db: Reader, ids: EngagementRowIds):
 export async function deleteEngagementDependents(db: Writer, ids: EngagementRowIds): Promise<void> {
   for (const {table, of, by} of engagementDependentTables.toReversed())
     await inBatches(ids.get(of) ?? [], (some) =>
-      anyTable(db)
+      asUntypedDatabase(db)
         .deleteFrom(table as 'any')
         .where(by, 'in', some)
         .execute(),

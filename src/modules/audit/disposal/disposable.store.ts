@@ -7,8 +7,8 @@ import {type Ability, inBatches, lockRow, type Reader, type Tx, translator} from
 import {deleteResultsOfRecords} from '#modules/compliance'
 import {endGrantsOverRecord} from '#services/accounts'
 import {
-  type Disposable,
   type DisposableContent,
+  type DisposableRecordType,
   type EndedRecord,
   extractRowTexts,
   wipeServiceData,
@@ -22,7 +22,7 @@ import {coolingOffWindow} from '../fieldwork/team/impairment.ts'
 import {listEngagementPeers} from '../fieldwork/team/team.store.ts'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {findingRuleSubject} from '../follow-up/finding/rule-subject/rule-subject.ts'
-import {auditorNames} from '../planning/auditor/auditor.store.ts'
+import {loadAuditorNames} from '../planning/auditor/auditor.store.ts'
 import {
   collectEngagementRowIds,
   deleteEngagementDependents,
@@ -129,7 +129,7 @@ async function loadEngagementContent(db: Reader, id: string): Promise<Disposable
   const rows = await loadEngagementTextRows(db, await collectEngagementRowIds(db, id))
   const texts = rows.flatMap(extractRowTexts)
   const officials = new Set(rows.map((row) => String(row.officialId ?? row.auditorId ?? '')))
-  return {id, ids: [id], words: [...new Set(texts), ...(await auditorNames(db, [...officials])).values()]}
+  return {id, ids: [id], words: [...new Set(texts), ...(await loadAuditorNames(db, [...officials])).values()]}
 }
 
 async function destroy(tx: Tx, id: string): Promise<void> {
@@ -158,7 +158,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   await engagements.update(tx, row, {...clearedColumns, endedOn: ended.endedOn, destroyedOn: today})
 }
 
-export const disposableEngagements: Disposable = {
+export const disposableEngagements: DisposableRecordType = {
   subject: 'Engagement',
   ended: endedEngagements,
   numbered: async (db, ability, reference) =>

@@ -2,12 +2,12 @@
 // request or document is created.
 import {can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
-import {createApprovalAuthority} from '#services/approvals'
-import {markFromPaper, type PaperAct, type ScannedPaper} from '#services/from-paper'
+import {createApprovalSigningPolicyLoader} from '#services/approvals'
+import {markFromPaper, type OnPaperHandler, type ScannedPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {beginAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
 import {annualReportById, annualReportOfYear, annualReports} from '../follow-up/annual-report/annual-report.store.ts'
-import {annualReportMatter, isFirstDraft} from '../follow-up/annual-report/annual-report.ts'
+import {annualReportApprovalKey, isFirstDraft} from '../follow-up/annual-report/annual-report.ts'
 
 function assertYearBegun(year: number, doneOn: Day): void {
   if (fiscalYearOf(doneOn) < year) throw invalidField('doneOn', 'auditPaper.problem.beforeYear', {year})
@@ -33,10 +33,10 @@ export async function recordAnnualReportFromPaper(
   return id
 }
 
-export const annualReportNotedAct: PaperAct = {
+export const annualReportNotedOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.noted',
   subject: 'AnnualAuditReport',
-  power: createApprovalAuthority(annualReportMatter),
+  power: createApprovalSigningPolicyLoader(annualReportApprovalKey),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AnnualAuditReport', entry),
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await annualReports.locked(tx, subjectId, null)

@@ -3,13 +3,13 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   submitForApproval,
   type TextCorrection,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {listPaperEntries, markFromPaper, type PaperAct, type PaperActTarget} from '#services/from-paper'
+import {listPaperEntries, markFromPaper, type OnPaperHandler, type PaperEntryTarget} from '#services/from-paper'
 import type {Day} from '#thai'
 import {publishCharter} from '../planning/charter/audit-charter.actions.ts'
 import {charterById, charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
@@ -22,11 +22,11 @@ import {
 } from '../planning/long-term-plan/long-term-audit-plan.store.ts'
 import {
   findLongTermSubmissionProblem,
-  longTermMatter,
+  longTermPlanMatter,
   longTermPlanPath,
 } from '../planning/long-term-plan/long-term-audit-plan.ts'
 import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
-import {planItemsRemedy} from '../set-up.ts'
+import {buildFixPlanItemsHint} from '../set-up.ts'
 import type {PaperApprovalInput, PublishedApprovalInput} from './approval.fields.ts'
 import {
   assertLongTermPlanUnused,
@@ -43,7 +43,7 @@ export async function approveFromPaper(
   tx: Tx,
   deps: Deps,
   matter: string,
-  on: PaperActTarget,
+  on: PaperEntryTarget,
   paper: PaperApprovalInput,
 ) {
   await markFromPaper(tx, deps, `${matter}-approved`, on, paper)
@@ -94,10 +94,10 @@ export async function recordCharterApproval(
   await publishCharter(tx, id, {publishedOn, publishedLetter, version})
 }
 
-export const charterApprovedAct: PaperAct = {
+export const charterApprovedOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AuditCharter',
-  power: createApprovalAuthority(charterMatter),
+  power: createApprovalSigningPolicyLoader(charterMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AuditCharter', entry),
   async correct(tx, entry, facts, deps) {
     const row = await charters.locked(tx, entry.subjectId, null)
@@ -107,11 +107,11 @@ export const charterApprovedAct: PaperAct = {
       ...reviewed,
     ])
     await charters.update(tx, row, {approvedOn: facts.doneOn})
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     await withdrawCharterDecision(tx, entry.subjectId, {state: 'draft', reason})
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
   },
   async follows(db, {subjectId}, t) {
     const row = await charterById(db, subjectId)
@@ -124,7 +124,7 @@ export const charterApprovedAct: PaperAct = {
 
 async function requireLongTermItems(tx: Tx, id: string): Promise<void> {
   const why = findLongTermSubmissionProblem(await listLongTermItems(tx.db, id))
-  if (why) throw new Refusal('conflict', why, [], planItemsRemedy(longTermPlanPath(id)))
+  if (why) throw new Refusal('conflict', why, [], buildFixPlanItemsHint(longTermPlanPath(id)))
 }
 
 /**
@@ -136,24 +136,24 @@ export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, inp
   await requireLongTermItems(tx, id)
   assertApprovalDateOrder(input.doneOn, id, await listLongTermEditions(tx.db, row))
   await longTermPlans.update(tx, row, {state: 'proposed'})
-  await approveFromPaper(tx, deps, longTermMatter, {subjectId: id, unitId: row.unitId}, input)
+  await approveFromPaper(tx, deps, longTermPlanMatter, {subjectId: id, unitId: row.unitId}, input)
 }
 
-export const longTermPlanApprovedAct: PaperAct = {
+export const longTermPlanApprovedOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.approved',
   subject: 'LongTermAuditPlan',
-  power: createApprovalAuthority(longTermMatter),
+  power: createApprovalSigningPolicyLoader(longTermPlanMatter),
   parts: listCorrectableLongTermParts,
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
   async correct(tx, entry, facts, deps) {
     const row = await longTermPlans.locked(tx, entry.subjectId, null)
     assertApprovalDateOrder(facts.doneOn, row.id, await listLongTermEditions(tx.db, row))
     await longTermPlans.update(tx, row, {approvedOn: facts.doneOn})
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     await withdrawLongTermPlanDecision(tx, entry.subjectId, {state: 'draft', reason})
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
   },
   follows: async (db, {subjectId}, t) => [
     {label: t('audit.state.title'), value: t(`audit.state.${(await longTermPlanById(db, subjectId))?.state}`)},

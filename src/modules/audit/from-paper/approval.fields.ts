@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {paperApprovalFields} from '#services/approvals'
 import {paperFields, requiredScansField} from '#services/from-paper'
 import {field, type VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
 export const publishedApprovalFields = {
   ...paperApprovalFields,
@@ -10,7 +10,7 @@ export const publishedApprovalFields = {
   publishedLetter: field.text(120, {label: 'audit.publishedLetter', optional: true, width: 'medium'}),
 }
 
-export const planPaperFields = {
+export const planApprovedOnPaperFields = {
   ...publishedApprovalFields,
   riskAssessedOn: field.actDay({help: true, optional: true, usualWithin: 500}),
 }
@@ -29,14 +29,14 @@ export const reportedOnPaperFields = {
 
 export type PaperApprovalInput = VersionedInput<typeof paperApprovalFields>
 export type PublishedApprovalInput = VersionedInput<typeof publishedApprovalFields>
-export type PlanApprovalInput = VersionedInput<typeof planPaperFields>
+export type PlanApprovalInput = VersionedInput<typeof planApprovedOnPaperFields>
 
 export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial<PublishedApprovalInput>) {
-  if (publishedOn === null) return publishedLetter ? [problemAt('publishedOn', 'form.required')] : []
+  if (publishedOn === null) return publishedLetter ? [buildFieldError('publishedOn', 'form.required')] : []
   return [
-    ...(publishedOn && publishedLetter === null ? [problemAt('publishedLetter', 'form.required')] : []),
+    ...(publishedOn && publishedLetter === null ? [buildFieldError('publishedLetter', 'form.required')] : []),
     ...(publishedOn && doneOn && publishedOn < doneOn
-      ? [problemAt('publishedOn', 'audit.problem.beforeApproval')]
+      ? [buildFieldError('publishedOn', 'audit.problem.beforeApproval')]
       : []),
   ]
 }

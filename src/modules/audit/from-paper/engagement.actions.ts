@@ -2,9 +2,9 @@
 // compliance rules check its actual dates and team.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {markFromPaper, noteLateEntry, type PaperAct, requiredScansField} from '#services/from-paper'
+import {markFromPaper, noteLateEntry, type OnPaperHandler, requiredScansField} from '#services/from-paper'
 import {field, type VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
@@ -55,11 +55,13 @@ export async function recordFieldworkFromPaper(
   const {unitId} = row
   const lines = (input.procedures ?? '').split('\n').filter((line) => line.trim() !== '')
   const before = (await readEngagementFile(tx.db, row, tx.today)).procedures
-  const problems = steps.flatMap(([, name]) => (input[name] > tx.today ? problemAt(name, 'audit.problem.notYet') : []))
-  if (startedOn < notifiedOn) problems.push(problemAt('startedOn', 'auditPaper.problem.beforeNotice'))
-  if (lines.length + before.length === 0) problems.push(problemAt('procedures', 'form.required'))
+  const problems = steps.flatMap(([, name]) =>
+    input[name] > tx.today ? buildFieldError(name, 'audit.problem.notYet') : [],
+  )
+  if (startedOn < notifiedOn) problems.push(buildFieldError('startedOn', 'auditPaper.problem.beforeNotice'))
+  if (lines.length + before.length === 0) problems.push(buildFieldError('procedures', 'form.required'))
   if ((await visibleAuditor(tx.db, tx.ability, leadId))?.unitId !== unitId)
-    problems.push(problemAt('leadId', 'form.choiceUnknown'))
+    problems.push(buildFieldError('leadId', 'form.choiceUnknown'))
   if (problems.length > 0) throw invalid(problems)
   await joinTeam(tx, row, leadId, {fromDay: notifiedOn, toDay: tx.today})
   for (const [at, what] of lines.entries()) {
@@ -93,7 +95,7 @@ export async function recordFieldworkFromPaper(
   await recordProgrammeSigner(tx, deps, row, signer, programmeApprovedOn)
 }
 
-export const fieldworkBegunAct: PaperAct = {
+export const fieldworkStartOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.fieldwork',
   subject: 'Engagement',
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),

@@ -5,14 +5,14 @@ import {buildVocabulary, type Column, type ParsedTable} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
 import {
   countRowNotes,
-  differingFields,
   type ImportHandler,
+  listDifferingFields,
   listExportedHeadings,
   readAllRowsOrReject,
 } from '#services/imports'
-import {addDays, type Day, searchText} from '#thai'
+import {addDays, buildNormalisedSearchText, type Day} from '#thai'
 import {field, rowSchema} from '#web'
-import {problemAt, zodProblems} from '#web/fields'
+import {buildFieldError, zodErrorToFieldErrors} from '#web/fields'
 import {assertNotBarredFromFinding} from '../follow-up/finding/barring-impairments.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingsPath} from '../follow-up/finding/finding.ts'
@@ -110,7 +110,10 @@ const findingKey = (row: {agencyId: string; sourceLetter: string | null; title: 
  */
 const exportedRowKey = (
   row: Partial<Record<'agencyId' | 'sourceLetter' | 'title' | 'recommendation', string | null>>,
-) => [row.agencyId, row.sourceLetter, row.title, row.recommendation].map((text) => searchText(text ?? '')).join('|')
+) =>
+  [row.agencyId, row.sourceLetter, row.title, row.recommendation]
+    .map((text) => buildNormalisedSearchText(text ?? ''))
+    .join('|')
 
 async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: ParsedTable, columns: Column[]) {
   const known = Map.groupBy(await listImportedFindings(tx.db, unitId), findingKey)
@@ -118,18 +121,20 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
   const fresh = await readAllRowsOrReject(table, columns, (values) => {
     if (ofOtherSources.has(exportedRowKey(values))) return {known: true}
     const {data, error} = findingRow.safeParse(values)
-    if (!data) return {data, problems: zodProblems(error)}
+    if (!data) return {data, problems: zodErrorToFieldErrors(error)}
     const problems = (['issuedOn', 'respondedOn', 'followedOn'] as const).flatMap((name) => {
       const on = data[name] ?? data.issuedOn
-      if (data[name] !== null && on > tx.today) return [problemAt(name, 'audit.problem.notYet')]
-      return on < data.issuedOn ? [problemAt(name, 'others.problem.beforeLetter')] : []
+      if (data[name] !== null && on > tx.today) return [buildFieldError(name, 'audit.problem.notYet')]
+      return on < data.issuedOn ? [buildFieldError(name, 'others.problem.beforeLetter')] : []
     })
-    if (data.words !== null && data.followedOn === null) problems.push(problemAt('followedOn', 'form.required'))
+    if (data.words !== null && data.followedOn === null) problems.push(buildFieldError('followedOn', 'form.required'))
     // A known finding with a different recommendation is imported as a new row, because each recommendation has its own
     // follow-up and due date.
     const alike = known.get(findingKey(data))
-    const stored = alike?.find((each) => searchText(each.recommendation ?? '') === searchText(data.recommendation))
-    if (stored) return {known: differingFields(data, stored), problems}
+    const stored = alike?.find(
+      (each) => buildNormalisedSearchText(each.recommendation ?? '') === buildNormalisedSearchText(data.recommendation),
+    )
+    if (stored) return {known: listDifferingFields(data, stored), problems}
     return {data, problems, noted: alike && {key: 'auditPaper.furtherRecommendation'}}
   })
   for (const {followedOn, words: text, ...row} of fresh) {

@@ -2,14 +2,14 @@
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {offerSigners} from '#services/from-paper'
+import {createSignerSuggestions} from '#services/from-paper'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, loadById, type Routes, withdrawalForm} from '#web'
-import {engagementCrumbs, loadEngagement} from '../fieldwork/engagement/engagement.routes.ts'
+import {createEngagementLoader, engagementCrumbs} from '../fieldwork/engagement/engagement.routes.ts'
 import type {EngagementRow} from '../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, isConsulting} from '../fieldwork/engagement/engagement.ts'
-import {mayReportFromPaper} from '../fieldwork/engagement/gates.ts'
+import {canRecordScannedReport} from '../fieldwork/engagement/gates.ts'
 import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
 import {validateFindingResponse} from '../follow-up/auditee/response.fields.ts'
 import {clearUnusedResponseDefaults, findingResponseDefaults} from '../follow-up/auditee/response.ts'
@@ -21,9 +21,13 @@ import type {FindingTable} from '../follow-up/finding/tables.ts'
 import {requireOwnAuditUnit} from '../own-unit.ts'
 import {visibleAuditors} from '../planning/auditor/auditor.store.ts'
 import {formatAnnualPlanName} from '../planning/plan/annual-audit-plan.page.ts'
-import {assertAnnualPlanDraft, type LoadedPlan, loadAnnualPlan} from '../planning/plan/annual-audit-plan.routes.ts'
+import {
+  type AnnualPlanWithEdition,
+  assertAnnualPlanDraft,
+  loadAnnualPlan,
+} from '../planning/plan/annual-audit-plan.routes.ts'
 import {planPath} from '../planning/plan/annual-audit-plan.ts'
-import {requireAuditors} from '../set-up.ts'
+import {createHasAuditorsCheck} from '../set-up.ts'
 import {reportedOnPaperFields} from './approval.fields.ts'
 import {fieldworkFromPaperFields, recordFieldworkFromPaper} from './engagement.actions.ts'
 import {buildExampleFindingRow, buildFindingsImport} from './finding-import.actions.ts'
@@ -49,7 +53,7 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
   agencyLetterRoutes(router, deps)
   exampleRoutes(router, deps)
   reportFromPaperRoutes(router, deps)
-  formGroup<LoadedPlan>(router, deps, {
+  formGroup<AnnualPlanWithEdition>(router, deps, {
     ...group,
     load: loadAnnualPlan(deps, 'draft'),
     above: ({id, fiscalYear}, t) => [{label: formatAnnualPlanName(fiscalYear, t), href: planPath(id)}],
@@ -58,7 +62,7 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertAnnualPlanDraft,
     fields,
     view: 'table-upload',
-    ...buildImportFormOptions(deps, 'plan-items', ({id}: LoadedPlan) => ({plan: id})),
+    ...buildImportFormOptions(deps, 'plan-items', ({id}: AnnualPlanWithEdition) => ({plan: id})),
   })
   formGroup(router, deps, {...group, above: (_, t) => [boardCrumb(t)]})('findings', {
     path: `${findingsPath}/import`,
@@ -67,39 +71,40 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
     view: 'table-upload',
     ...buildImportFormOptions(deps, 'earlier-findings'),
   })
-  formGroup<EngagementRow>(router, deps, {...group, load: loadEngagement(deps, 'lead'), above: engagementCrumbs})(
-    'underWay',
-    {
-      path: `${engagementPath(':id')}/from-paper`,
-      requireOpen(row, ctx) {
-        if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')
-        return requireAuditors(deps)(row, ctx)
-      },
-      fields: fieldworkFromPaperFields,
-      async widgets(row, t, ctx) {
-        const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
-        return {
-          ...(await offerSigners(deps, 'engagement-programme-approved', 'programmeApprovedOn')(row, t, ctx)),
-          leadId: {options: auditors.map((each) => ({value: each.id, label: fullName(each)}))},
-        }
-      },
-      values: ({scope}) => ({scope}),
-      version: (row) => row.version,
-      run: (tx, {id}, input, {version}) => recordFieldworkFromPaper(tx, deps, id, {...input, version}),
+  formGroup<EngagementRow>(router, deps, {
+    ...group,
+    load: createEngagementLoader(deps, 'lead'),
+    above: engagementCrumbs,
+  })('underWay', {
+    path: `${engagementPath(':id')}/from-paper`,
+    requireOpen(row, ctx) {
+      if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')
+      return createHasAuditorsCheck(deps)(row, ctx)
     },
-  )
+    fields: fieldworkFromPaperFields,
+    async widgets(row, t, ctx) {
+      const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
+      return {
+        ...(await createSignerSuggestions(deps, 'engagement-programme-approved', 'programmeApprovedOn')(row, t, ctx)),
+        leadId: {options: auditors.map((each) => ({value: each.id, label: fullName(each)}))},
+      }
+    },
+    values: ({scope}) => ({scope}),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => recordFieldworkFromPaper(tx, deps, id, {...input, version}),
+  })
 }
 
 function reportFromPaperRoutes(router: Routes, deps: Deps): void {
   formGroup<EngagementRow>(router, deps, {...group, above: engagementCrumbs})('reported', {
     path: `${engagementPath(':id')}/report/from-paper`,
-    load: loadEngagement(deps, 'lead'),
+    load: createEngagementLoader(deps, 'lead'),
     async requireOpen(row) {
       const file = await readEngagementFile(deps.db, row, deps.clock.today())
-      if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')
+      if (!canRecordScannedReport(file)) throw conflict('auditPaper.problem.reported')
     },
     fields: reportedOnPaperFields,
-    widgets: offerSigners(deps, 'audit-report-noted'),
+    widgets: createSignerSuggestions(deps, 'audit-report-noted'),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => recordAuditReportFromPaper(tx, deps, id, {...input, version}),
   })
@@ -133,7 +138,7 @@ function agencyLetterRoutes(router: Routes, deps: Deps): void {
     ...common,
     path: `${findingPath(':id')}/answer-letter`,
     fields: responseLetterFields,
-    widgets: offerSigners(deps, 'agency-answered'),
+    widgets: createSignerSuggestions(deps, 'agency-answered'),
     suggest: (finding) => findingResponseDefaults(finding),
     check: validateFindingResponse,
     run: (tx, finding, input, {version}) =>
@@ -143,7 +148,7 @@ function agencyLetterRoutes(router: Routes, deps: Deps): void {
     ...common,
     path: `${findingPath(':id')}/progress-letter`,
     fields: progressLetterFields,
-    widgets: offerSigners(deps, 'agency-progressed'),
+    widgets: createSignerSuggestions(deps, 'agency-progressed'),
     run: (tx, {id}, input, {version}) => recordProgressLetter(tx, deps, id, {...input, version}),
   })
   form('mistake', {

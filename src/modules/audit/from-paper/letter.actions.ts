@@ -2,9 +2,9 @@
 
 import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
-import {loadUnitHeadAuthority} from '#services/approvals'
+import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {filesOfRecord, removeFile} from '#services/files'
-import {markFromPaper, type PaperAct, paperFields, requiredScansField} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler, paperFields, requiredScansField} from '#services/from-paper'
 import {bangkokDay, type Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {responseFields} from '../follow-up/auditee/response.fields.ts'
@@ -24,9 +24,9 @@ import {
 } from '../follow-up/finding/follow-up/follow-up.store.ts'
 import {
   deriveCompletionDates,
-  isOrderStep,
-  restartsWork,
-  wouldRemoveLateness,
+  isGovernorOrderEntry,
+  restartsCorrectiveAction,
+  wouldMakeCompletionOnTime,
 } from '../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 
@@ -115,7 +115,7 @@ export async function recordProgressLetter(
   if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
   const {doneOn: onDay, words, percent} = input
   assertPrecedesVerification(finding, onDay, percent)
-  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
+  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsCorrectiveAction)?.onDay ?? ''
   if (percent === 100 && onDay < day) throw invalidField('doneOn', 'followUp.problem.beforeRestart', {day})
   const done = {
     percent,
@@ -123,7 +123,7 @@ export async function recordProgressLetter(
     doneAwaitsHeadOn: null,
   }
   const alert = {key: 'auditPaper.alert.completedEarlier', values: {day: onDay}}
-  const event = finding.verifiedOn !== null && wouldRemoveLateness(finding, onDay, tx.today) ? {alert} : {}
+  const event = finding.verifiedOn !== null && wouldMakeCompletionOnTime(finding, onDay, tx.today) ? {alert} : {}
   const step = {onDay, words, percent}
   const partId = await saveFollowUp(tx, finding, 'progress', step, {state: 'in-progress', ...done}, event)
   await markFromPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
@@ -139,15 +139,15 @@ const agencyLetterActBase = {
   subject: 'Finding',
   async power(typing, {subjectId}) {
     const finding = await findingById(typing.db, subjectId)
-    return loadUnitHeadAuthority(typing, finding?.agencyId ?? '', 'agency-answered')
+    return loadUnitHeadSigningPolicy(typing, finding?.agencyId ?? '', 'agency-answered')
   },
   mayKeep: async (_, ability, entry) => can(ability, 'follow-up', 'Finding', entry),
   async correct(_tx, entry, facts) {
     if (facts.doneOn !== entry.doneOn || facts.signer !== entry.signer) throw conflict('auditPaper.problem.recordAgain')
   },
-} satisfies Partial<PaperAct>
+} satisfies Partial<OnPaperHandler>
 
-export const agencyResponseAct: PaperAct = {
+export const agencyResponseOnPaperHandler: OnPaperHandler = {
   ...agencyLetterActBase,
   label: 'auditee.response.one',
   async withdraw(tx, {subjectId, partId, doneOn}, reason) {
@@ -161,13 +161,13 @@ export const agencyResponseAct: PaperAct = {
   },
 }
 
-export const agencyProgressAct: PaperAct = {
+export const agencyProgressOnPaperHandler: OnPaperHandler = {
   ...agencyLetterActBase,
   label: 'followUp.kind.progress',
   async withdraw(tx, {subjectId, partId}, reason) {
     const finding = await lockOpenFinding(tx, subjectId)
     const [last, ...earlier] = (await listEffectiveFollowUps(tx.db, subjectId))
-      .filter((it) => it.kind !== 'followed-up' && !isOrderStep(it))
+      .filter((it) => it.kind !== 'followed-up' && !isGovernorOrderEntry(it))
       .reverse()
     if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
     const before = earlier.find(({kind}) => ['progress', 'reopened', 'amended'].includes(kind))

@@ -6,14 +6,14 @@ import type {Column, ParsedTable} from '#lib/tables'
 import {findOfficialsByName} from '#modules/personnel'
 import {
   countRowNotes,
-  differingFields,
   type ImportHandler,
   type ImportParameters,
+  listDifferingFields,
   readAllRowsOrReject,
 } from '#services/imports'
 import {arabicDigits} from '#thai'
 import {field, rowSchema} from '#web'
-import {problemAt, zodProblems} from '#web/fields'
+import {buildFieldError, zodErrorToFieldErrors} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
 import {visibleAuditors} from '../planning/auditor/auditor.store.ts'
@@ -21,12 +21,12 @@ import {lockDraftAnnualPlan} from '../planning/plan/annual-audit-plan.actions.ts
 import {annualPlanItemFields} from '../planning/plan/annual-audit-plan.fields.ts'
 import {annualAuditPlans} from '../planning/plan/annual-audit-plan.store.ts'
 import {fiscalMonths, planPath} from '../planning/plan/annual-audit-plan.ts'
-import {annualPlanItems, deleteOmission, listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
+import {annualPlanItems, deletePlanOmission, listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
 import {findRiskAssessment} from '../planning/risk/risk-assessment.store.ts'
 import {addAuditable} from '../planning/universe/auditable.actions.ts'
 import {listYearAuditables} from '../planning/universe/auditable.store.ts'
 import {removeWhitespace} from '../planning/universe/auditable.ts'
-import {translatedVocabulary} from '../planning/universe/universe-reading.ts'
+import {buildBilingualVocabulary} from '../planning/universe/universe-reading.ts'
 import {loadAgencyImportColumn, maxAuditImportRows} from './opening-table.ts'
 
 /** The Thai month names without their endings, in fiscal year order. */
@@ -95,7 +95,7 @@ function namesOtherYear(text: string, fiscalYear: number): boolean {
 
 const ownColumns: Column[] = [
   {field: 'what', heading: 'เรื่องที่ตรวจสอบ', also: ['เรื่อง', 'กิจกรรม'], kind: 'text', needed: true, key: true},
-  {field: 'kind', heading: 'ประเภท', kind: translatedVocabulary('audit.kind', auditKinds), needed: true},
+  {field: 'kind', heading: 'ประเภท', kind: buildBilingualVocabulary('audit.kind', auditKinds), needed: true},
   {field: 'months', heading: 'เดือน', also: ['ระยะเวลา', 'ระยะเวลาที่ตรวจสอบ'], kind: 'any', needed: true},
   {field: 'personDays', heading: 'คนวัน', also: ['จำนวนคนวัน'], kind: 'number', unit: '(?:คน ?[-/]? ?)?วัน', needed: true},
   {field: 'objective', heading: 'วัตถุประสงค์', kind: 'lines', needed: true},
@@ -189,15 +189,16 @@ async function addItems(tx: Tx, planId: string, table: ParsedTable, columns: Col
     const {data, error} = itemRow.safeParse(values)
     const written = values.months ?? ''
     const months = parsePlanMonths(written)
-    const problems = error ? zodProblems(error) : []
-    if (months.length === 0) problems.push(problemAt('months', 'auditPaper.problem.months'))
+    const problems = error ? zodErrorToFieldErrors(error) : []
+    if (months.length === 0) problems.push(buildFieldError('months', 'auditPaper.problem.months'))
     if (data && agencies.get(data.agencyId)?.closedOn)
-      problems.push(problemAt('agencyId', 'audit.problem.agencyClosed'))
+      problems.push(buildFieldError('agencyId', 'audit.problem.agencyClosed'))
     if (!data || problems.length > 0) return {problems}
     const {auditors, outside} = teamIn(values.auditors)
     const item = {...data, months: JSON.stringify(months), auditors}
     const stored = known.get(itemKey(data.agencyId, data.what))
-    if (stored) return {known: differingFields({...item, what: null, auditors: values.auditors && auditors}, stored)}
+    if (stored)
+      return {known: listDifferingFields({...item, what: null, auditors: values.auditors && auditors}, stored)}
     const read = months.map((month) => translator('th')(`audit.month.${month}`)).join(' ')
     const key = namesOtherYear(written, year) ? 'auditPaper.otherYear' : months.length > 1 && 'auditPaper.monthsRead'
     return {data: item, outside, noted: key ? {key, values: {written, read, year}} : undefined}
@@ -216,7 +217,7 @@ async function addItems(tx: Tx, planId: string, table: ParsedTable, columns: Col
     } as const
     if (!areaIds.has(key) && !isFrozen) areaIds.set(key, await addAuditable(tx, unitId, year, thing))
     const auditableId = areaIds.get(key) ?? null
-    if (auditableId) await deleteOmission(tx.db, edition.id, auditableId)
+    if (auditableId) await deletePlanOmission(tx.db, edition.id, auditableId)
     const id = newId()
     const place = {editionId: edition.id, lineageId: id, position: (existingItems.at(-1)?.position ?? 0) + at + 1}
     const item = {...row, ...place, auditableId, budget: row.budget ?? 0, times: 1}

@@ -4,15 +4,15 @@
 import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   type TextCorrection,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {
   listPaperEntries,
   markFromPaper,
-  type PaperAct,
+  type OnPaperHandler,
   type PaperRecordTable,
   withdrawPaperEntries,
 } from '#services/from-paper'
@@ -29,12 +29,12 @@ import {
 } from '../planning/plan/annual-audit-plan.store.ts'
 import {planMatter, planPath} from '../planning/plan/annual-audit-plan.ts'
 import {listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
-import {withHeadcount} from '../planning/plan/plan-staff.store.ts'
+import {withCurrentAuditorCount} from '../planning/plan/plan-staff.store.ts'
 import {lockRiskAssessment, riskAssessments} from '../planning/risk/risk-assessment.store.ts'
 import {
   findPaperAssessmentDate,
   freezeRiskAssessment,
-  risksAssessedActName,
+  riskAssessmentOnPaperKey,
   unfreezeRiskAssessment,
 } from '../planning/risk/risk-freeze.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
@@ -81,7 +81,7 @@ async function recordPaperRiskAssessment(
   if (doneOn !== null && doneOn > tx.today) throw invalidField('riskAssessedOn', 'audit.problem.notYet')
   if (doneOn !== null && doneOn !== completedOn) {
     const paper = {doneOn, paperNumber: null, signer: null, scans: []}
-    await markFromPaper(tx, deps, risksAssessedActName, {subjectId: plan.id, unitId: plan.unitId, partId}, paper)
+    await markFromPaper(tx, deps, riskAssessmentOnPaperKey, {subjectId: plan.id, unitId: plan.unitId, partId}, paper)
     await setAssessedOn(tx, plan, doneOn)
   }
   if ((doneOn ?? completedOn) !== null && things > 0 && assessed === things) await freezeRiskAssessment(tx, plan)
@@ -102,7 +102,7 @@ export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: 
   assertUnchanged(edition, input.version)
   assertApprovalDateOrder(input.doneOn, edition.id, await listAnnualPlanEditions(tx.db, [id]))
   if (plan.approvedOn === null) await recordPaperRiskAssessment(tx, deps, plan, edition.id, input)
-  const {auditors} = await withHeadcount(tx.db, plan, edition)
+  const {auditors} = await withCurrentAuditorCount(tx.db, plan, edition)
   const changes = {state: 'proposed', auditors, earlierOn: null, earlierBy: null, earlierLetter: null} as const
   annualAuditPlans.tell(tx, plan, 'proposed', await annualPlanEditions.update(tx, edition, changes))
   await approveFromPaper(tx, deps, planMatter, {subjectId: id, unitId: plan.unitId, partId: edition.id}, input)
@@ -121,7 +121,7 @@ async function lockLatestEdition(tx: Tx, {subjectId, partId}: PaperRecordTable) 
   return {plan, edition, earlier}
 }
 
-const mayKeep: NonNullable<PaperAct['mayKeep']> = async (_, ability, entry) =>
+const mayKeep: NonNullable<OnPaperHandler['mayKeep']> = async (_, ability, entry) =>
   can(ability, 'propose', 'AnnualAuditPlan', entry)
 
 async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRecordTable, t: Translate) {
@@ -138,10 +138,10 @@ async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRec
   ]
 }
 
-export const annualPlanApprovedAct: PaperAct = {
+export const annualPlanApprovalOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AnnualAuditPlan',
-  power: createApprovalAuthority(planMatter),
+  power: createApprovalSigningPolicyLoader(planMatter),
   async titleOf({db}, {subjectId, partId}, t) {
     const number = (await listAnnualPlanEditions(db, [subjectId])).find(({id}) => id === partId)?.number
     const name = (await annualAuditPlans.names(db, [subjectId], 'th')).get(subjectId)
@@ -157,14 +157,14 @@ export const annualPlanApprovedAct: PaperAct = {
     assertApprovalDateOrder(facts.doneOn, edition.id, [edition, ...earlier], published)
     await annualPlanEditions.update(tx, edition, {approvedOn: facts.doneOn})
     await annualAuditPlans.update(tx, plan, approval)
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   // Withdrawing the approval does not delete the audit engagements opened under the plan. The user may just want to
   // retype the plan and then record the approval again.
   async withdraw(tx, entry, reason) {
     const {plan, edition, earlier} = await lockLatestEdition(tx, entry)
     await withdrawPlanDecision(tx, plan.id, {state: 'draft', reason})
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
     if (findEffectivePlanApproval(earlier).approvedOn !== null) return
     if (await findPaperAssessmentDate(tx.db, plan)) await setAssessedOn(tx, plan, null)
     await withdrawPaperEntries(tx, {subject: entry.subject, id: plan.id, partId: edition.id}, reason)
@@ -188,7 +188,7 @@ export const annualPlanTextCorrection: TextCorrection = {
   alert: {key: 'auditPaper.alert.textCorrected', values: {what: {key: 'audit.plan.one'}}},
 }
 
-export const risksAssessedAct: PaperAct = {
+export const riskAssessmentOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.risksAssessed',
   subject: 'AnnualAuditPlan',
   mayKeep,

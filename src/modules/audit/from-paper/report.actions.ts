@@ -2,17 +2,17 @@
 // document is created.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {createApprovalAuthority} from '#services/approvals'
-import {markFromPaper, noteLateEntry, type PaperAct} from '#services/from-paper'
+import {createApprovalSigningPolicyLoader} from '#services/approvals'
+import {markFromPaper, noteLateEntry, type OnPaperHandler} from '#services/from-paper'
 import type {VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
-import {calculatePaperReportFacts} from '../fieldwork/engagement/at-report.ts'
+import {buildFieldError} from '#web/fields'
+import {buildOnPaperReportSnapshot} from '../fieldwork/engagement/at-report.ts'
 import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
 import {engagementById, engagements} from '../fieldwork/engagement/engagement.store.ts'
-import {mayReportFromPaper} from '../fieldwork/engagement/gates.ts'
+import {canRecordScannedReport} from '../fieldwork/engagement/gates.ts'
 import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
 import {listReportDistributions} from '../fieldwork/report/report.store.ts'
-import {engagementReportMatter} from '../fieldwork/report/report.ts'
+import {engagementReportApprovalKey} from '../fieldwork/report/report.ts'
 import type {reportedOnPaperFields} from './approval.fields.ts'
 
 const steps = [
@@ -33,17 +33,17 @@ export async function recordAuditReportFromPaper(
 ) {
   const row = await lockOpenEngagement(tx, id, 'lead', input.version)
   const file = await readEngagementFile(tx.db, row, tx.today)
-  if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')
+  if (!canRecordScannedReport(file)) throw conflict('auditPaper.problem.reported')
   const problems = steps.flatMap(([, name, previous]) => {
     const day = {...row, ...input}[previous]
-    if (input[name] > tx.today) return problemAt(name, 'audit.problem.notYet')
-    return day && input[name] < day ? problemAt(name, 'engagement.problem.beforeLastStep', {day}) : []
+    if (input[name] > tx.today) return buildFieldError(name, 'audit.problem.notYet')
+    return day && input[name] < day ? buildFieldError(name, 'engagement.problem.beforeLastStep', {day}) : []
   })
   if (problems.length > 0) throw invalid(problems)
   for (const [state, name] of steps) await recordEngagementStep(tx, id, state, input[name], null)
   const {fieldworkEndedOn, reportSubmittedOn, doneOn} = input
   const days = {fieldworkEndedOn, reportSubmittedOn}
-  const atReport = JSON.stringify(calculatePaperReportFacts(file))
+  const atReport = JSON.stringify(buildOnPaperReportSnapshot(file))
   const changes = {...days, reportDecidedOn: doneOn, atReport, state: 'follow-up'} as const
   await engagements.change(tx, row, changes, 'report-noted', {after: {...days, day: doneOn}})
   const on = {subjectId: id, unitId: row.unitId}
@@ -53,10 +53,10 @@ export async function recordAuditReportFromPaper(
 
 const unreported = {fieldworkEndedOn: null, reportSubmittedOn: null, reportDecidedOn: null, atReport: null}
 
-export const auditReportNotedAct: PaperAct = {
+export const auditReportOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.noted',
   subject: 'Engagement',
-  power: createApprovalAuthority(engagementReportMatter),
+  power: createApprovalSigningPolicyLoader(engagementReportApprovalKey),
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)

@@ -1,8 +1,8 @@
 // Validates and records two kinds of signer whose names users type into audit records: the person who approved a work
 // programme on paper, and the person who ordered an audit in the annual plan.
 import {type Deps, hasRole, type Tx} from '#core'
-import {buildOfficeAuthority} from '#services/approvals'
-import {noteSignature, type PaperAct, withdrawSignatures} from '#services/from-paper'
+import {buildSigningPolicyForOffices} from '#services/approvals'
+import {noteSignature, type OnPaperHandler, withdrawSignatures} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
 import {loadAuditorBatchAsOf} from '../planning/auditor/auditor.store.ts'
 import {planMatter} from '../planning/plan/annual-audit-plan.ts'
@@ -14,13 +14,13 @@ type Owner = {id: string; unitId: string}
  * The approval of a work programme on paper, by one of the unit's auditors or by the governor. The chief audit
  * executive may record their own approval.
  */
-export const programmeApprovedAct: PaperAct = {
+export const programmeApprovalOnPaperHandler: OnPaperHandler = {
   label: 'engagement.state.programme-approved',
   subject: 'Engagement',
   async power(typing, {unitId}) {
     const {db, actor} = typing
     const isChief = hasRole(actor, 'chief-auditor')
-    const governor = buildOfficeAuthority(typing, {offices: ['governor'], unitId, matter: planMatter})
+    const governor = buildSigningPolicyForOffices(typing, {offices: ['governor'], unitId, matter: planMatter})
     return {
       allowsTypist: isChief,
       async holders(day) {
@@ -43,11 +43,11 @@ export async function recordProgrammeSigner(tx: Tx, deps: Deps, {id, unitId}: Ow
   await noteSignature(tx, deps, 'engagement-programme-approved', on, {signer, doneOn, paperNumber: null})
 }
 
-export const auditOrderedAct: PaperAct = {
+export const auditOrderOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.ordered',
   subject: 'AnnualAuditPlan',
   power: async (typing, {unitId}) =>
-    buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: planMatter}),
+    buildSigningPolicyForOffices(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: planMatter}),
 }
 
 type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>

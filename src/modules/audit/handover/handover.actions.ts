@@ -17,13 +17,13 @@ import {changeAnnualPlanItem} from '../planning/plan/annual-audit-plan.actions.t
 import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
 import {annualPlanItems} from '../planning/plan/plan-item.store.ts'
 import {listBarredAuditorWarnings, parsePlanItemLists, validatePlanStaffing} from '../planning/plan/plan-staff.store.ts'
-import {endSlot, scheduleAuditor} from '../planning/schedule/slot.actions.ts'
+import {scheduleAuditor, truncateSlot} from '../planning/schedule/slot.actions.ts'
 import {engagementSlots, listTeamMembersFrom} from '../planning/schedule/slot.store.ts'
 import {
   listAssignedProcedures,
   listAssignedTortCases,
   listAuditorDraftItems,
-  listAuditorOpenedItems,
+  listAuditorPlanItemsWithEngagement,
   listAuditorSlotsFrom,
   listAuditorUnstaffedItems,
 } from './handover.store.ts'
@@ -113,7 +113,7 @@ export async function restoreTeamMembership(
 export async function handOverScheduleSlot(tx: Tx, {id, from, to, day, reason}: ResponsibilityTransfer): Promise<void> {
   requireStillAssigned(await listAuditorSlotsFrom(tx.db, from.officialId, day), id)
   const slot = await engagementSlots.locked(tx, id, null)
-  const rest = await endSlot(tx, slot, day)
+  const rest = await truncateSlot(tx, slot, day)
   if (!to) return
   await ensureTeamMember(tx, slot.engagementId, to.officialId, day)
   await scheduleAuditor(tx, {
@@ -179,7 +179,10 @@ export async function handOverApprovedPlanItem(tx: Tx, {id, from, to, day}: Resp
 }
 
 export async function restoreApprovedPlanItem(tx: Tx, passing: ResponsibilityTransfer): Promise<void> {
-  const item = requireStillAssigned(await listAuditorOpenedItems(tx.db, passing.from.officialId), passing.id)
+  const item = requireStillAssigned(
+    await listAuditorPlanItemsWithEngagement(tx.db, passing.from.officialId),
+    passing.id,
+  )
   await restoreTeamMembership(tx, {...passing, id: item.engagementId}, parsePlanItemLists(item).auditors)
 }
 

@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
-import {unfinishedProcedures} from '../tasks/tasks.store.ts'
+import {selectUnfinishedProcedures} from '../tasks/tasks.store.ts'
 
 const columns = [
   'engagement.id as engagementId',
@@ -47,7 +47,7 @@ export const listAuditorSlotsFrom = (db: Reader, officialId: string, day: Day) =
     .execute()
 
 export const listAssignedProcedures = (db: Reader, officialId: string) =>
-  unfinishedProcedures(db)
+  selectUnfinishedProcedures(db)
     .select([...columns, 'auditProcedure.id', 'subject'])
     .where('auditProcedure.officialId', '=', officialId)
     .orderBy('engagement.id')
@@ -93,7 +93,7 @@ export const listAuditorDraftItems = (db: Reader, officialId: string, day: Day) 
  * Lists the plan items that name the auditor and have an active engagement. Searches every edition, because the plan
  * may have been amended since the handover.
  */
-export const listAuditorOpenedItems = (db: Reader, officialId: string) =>
+export const listAuditorPlanItemsWithEngagement = (db: Reader, officialId: string) =>
   selectAuditorPlanItems(db, officialId)
     .innerJoin('engagement', (join) =>
       join.on((is) => is(is.fn.coalesce('engagement.planItemId', 'engagement.id'), '=', is.ref('item.lineageId'))),

@@ -5,7 +5,7 @@ import type {Task} from '#services/tasks'
  * Converts an auditor's task to a calendar entry. A task that may concern an unannounced audit neither names the audit
  * nor links to it.
  */
-export function auditTaskCalendarEntry(task: Task) {
+export function auditTaskToCalendarEntry(task: Task) {
   const {label, about, isAboutPublic} = task
   if (label.key === 'myWork.reply') return {label: {key: 'calendar.audit.reply'}}
   const named = defaultDeadlineLabel(task)

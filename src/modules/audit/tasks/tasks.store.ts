@@ -4,7 +4,7 @@ import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from
 import type {Day} from '#thai'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {selectFindingsOwingReply} from '../follow-up/finding/others/others.store.ts'
-import {presentAuditorIds} from '../planning/auditor/auditor.store.ts'
+import {selectUnretiredAuditorIds} from '../planning/auditor/auditor.store.ts'
 import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
 
 export type AuditorTaskContext = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
@@ -64,7 +64,7 @@ export const listLedEngagements = ({db, ability, officialId, today}: Omit<Audito
   })
 
 /** Builds a query for audit procedures that have no working paper yet, or an unsigned one. */
-export const unfinishedProcedures = (db: Reader) =>
+export const selectUnfinishedProcedures = (db: Reader) =>
   db
     .selectFrom('auditProcedure')
     .innerJoin('engagement', 'engagement.id', 'auditProcedure.engagementId')
@@ -82,7 +82,7 @@ export const unfinishedProcedures = (db: Reader) =>
     })
 
 const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
-  unfinishedProcedures(db)
+  selectUnfinishedProcedures(db)
     .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title', 'engagement.state'])
     .select('engagement.notifiedOn')
     .select(({selectFrom}) =>
@@ -103,7 +103,7 @@ export const listOwnOpenProcedures = ({db, ability, officialId}: AuditorTaskCont
   openProcedures(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId})
 
 const departedAuditorWorkQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
-  const present = presentAuditorIds(db, today)
+  const present = selectUnretiredAuditorIds(db, today)
   return db
     .selectFrom('engagement as work')
     .select(['work.id', 'work.title'])
@@ -122,7 +122,7 @@ const departedAuditorWorkQuery = cachedQuery((db: Reader, {rows, today}: {rows: 
         .select('id')
         .where('engagementId', '=', id)
         .where('toDay', '>=', today)
-      const procedures = unfinishedProcedures(db).select('auditProcedure.id').where('engagement.id', '=', id)
+      const procedures = selectUnfinishedProcedures(db).select('auditProcedure.id').where('engagement.id', '=', id)
       return or([
         and([
           exists(leads.where('officialId', 'not in', present)),
@@ -142,8 +142,8 @@ const departedAuditorWorkQuery = cachedQuery((db: Reader, {rows, today}: {rows: 
 export const listEngagementsNeedingHandover = ({db, ability, today}: AuditorTaskContext) =>
   departedAuditorWorkQuery(db, {rows: visible(ability, 'lead', 'Engagement', 'work'), today})
 
-export const presentAuditors = cachedQuery((db: Reader, {today}: {today: Day}) =>
-  presentAuditorIds(db, today)
+export const listUnretiredAuditors = cachedQuery((db: Reader, {today}: {today: Day}) =>
+  selectUnretiredAuditorIds(db, today)
     .leftJoin('account', 'account.officialId', 'official.id')
     .select('account.id as accountId'),
 )
@@ -240,7 +240,7 @@ const proposedEditions = cachedQuery(
  * Lists the proposed amendments and withdrawals of findings, which a second person must confirm. The chief audit
  * executive sees all proposals. Any other auditor sees only the proposals that this auditor may confirm.
  */
-export const listProposedFindingEditions = ({db, ability, accountId}: AuditorTaskContext) =>
+export const listProposedFindingChanges = ({db, ability, accountId}: AuditorTaskContext) =>
   proposedEditions(db, {
     rows: visible(ability, 'draft', 'Finding', 'finding'),
     issued: visible(ability, 'issue', 'Finding', 'finding'),
@@ -251,5 +251,5 @@ const owedReplies = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   selectFindingsOwingReply(db, rows).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']),
 )
 
-export const listOwedSourceReplies = ({db, ability}: AuditorTaskContext) =>
+export const listRepliesOwedToAuditBodies = ({db, ability}: AuditorTaskContext) =>
   owedReplies(db, {rows: visible(ability, 'inspect', 'Finding', 'finding')})

@@ -15,13 +15,13 @@ import {
   type AuditorTaskContext,
   listEngagementsNeedingHandover,
   listLedEngagements,
-  listOwedSourceReplies,
   listOwnAuditTeams,
   listOwnOpenProcedures,
   listPendingAgencyResponses,
-  listProposedFindingEditions,
+  listProposedFindingChanges,
+  listRepliesOwedToAuditBodies,
   listUnclearedReviewNotes,
-  presentAuditors,
+  listUnretiredAuditors,
 } from './tasks.store.ts'
 
 export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
@@ -111,7 +111,7 @@ async function procedureTasks(me: AuditorTaskContext): Promise<Task[]> {
 async function reviewNoteTasks(me: AuditorTaskContext): Promise<Task[]> {
   const open = await listUnclearedReviewNotes(me)
   if (open.length === 0) return []
-  const [present, onTeam] = await Promise.all([presentAuditors(me.db, {today: me.today}), loadTeamCheck(me)])
+  const [present, onTeam] = await Promise.all([listUnretiredAuditors(me.db, {today: me.today}), loadTeamCheck(me)])
   return open.flatMap((note) => {
     const {id, paperId, engagementId, reference, title, notedAt, answeredAt} = note
     const wrote = note.notedBy === me.accountId
@@ -154,7 +154,7 @@ async function agencyResponseTasks(me: AuditorTaskContext): Promise<Task[]> {
 }
 
 async function findingEditionTasks(me: AuditorTaskContext): Promise<Task[]> {
-  return (await listProposedFindingEditions(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
+  return (await listProposedFindingChanges(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
     label: message(kind),
     about: message('partOf', {title, of: engagementTitle}),
     href: findingEditionPath(id),
@@ -166,7 +166,7 @@ async function findingEditionTasks(me: AuditorTaskContext): Promise<Task[]> {
 
 /** Builds the tasks for replies owed to other audit bodies. Every auditor in the unit gets them. */
 async function sourceReplyTasks(me: AuditorTaskContext): Promise<Task[]> {
-  return (await listOwedSourceReplies(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
+  return (await listRepliesOwedToAuditBodies(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
     label: message('reply'),
     about: message('letter', {title, source, letter: sourceLetter ?? ''}),
     href: `${findingPath(id)}#letter`,
@@ -184,7 +184,7 @@ async function sourceReplyTasks(me: AuditorTaskContext): Promise<Task[]> {
 async function tortTasks(me: AuditorTaskContext): Promise<Task[]> {
   const [open, onTeam] = await Promise.all([listTortSummaries(me.db, me.ability, 'open', me.today), loadTeamCheck(me)])
   const hasOthers = isChiefAuditor(me) && open.some(({auditorId}) => auditorId && auditorId !== me.officialId)
-  const present = hasOthers ? await presentAuditors(me.db, {today: me.today}) : null
+  const present = hasOthers ? await listUnretiredAuditors(me.db, {today: me.today}) : null
   return open.flatMap((tort) => {
     const {auditorId, due} = tort
     const watches = can(me.ability, 'settle', 'TortCase', tort) && (auditorId === null || (due && due.on < me.today))

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
-import type {PersonalReader} from '#web'
-import {instantButton} from '../meeting/instant-button.ts'
+import type {PageReaderWithActor} from '#web'
+import {buildOneClickButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {currentPackEdition} from '../pack/read-pack.ts'
@@ -11,10 +11,10 @@ import {agendaChangeMessage, changedAgendaItemPath} from './agenda-change.ts'
  * Builds the notice of agenda changes that a member has not acknowledged. Returns null if there are none, or if
  * `itemId` is given and none concerns that item.
  */
-export async function agendaChangesNotice(
+export async function buildAgendaChangesNotice(
   deps: Deps,
   row: MeetingRow,
-  {ability, actor, t}: PersonalReader,
+  {ability, actor, t}: PageReaderWithActor,
   itemId?: string,
 ) {
   if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null
@@ -30,8 +30,8 @@ export async function agendaChangesNotice(
     title: t('pack.change.title'),
     text: t('pack.change.text', {edition: await currentPackEdition(deps, row)}),
     items: [...new Map(items.map((item) => [item.href + item.text, item])).values()],
-    seen: instantButton({action, label: t('pack.form.seen.submit'), hidden: {upTo: latest.id}}, t),
+    seen: buildOneClickButton({action, label: t('pack.form.seen.submit'), hidden: {upTo: latest.id}}, t),
   }
 }
 
-export type AgendaChangesNotice = Awaited<ReturnType<typeof agendaChangesNotice>>
+export type AgendaChangesNotice = Awaited<ReturnType<typeof buildAgendaChangesNotice>>

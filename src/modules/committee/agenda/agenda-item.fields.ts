@@ -34,22 +34,22 @@ export type AgendaItemInput = Input<typeof agendaItemFields>
 export const privateNoteFields = {text: field.textarea(20_000, {label: 'agenda.note.text', optional: true, rows: 10})}
 export type PrivateNoteInput = VersionedInput<typeof privateNoteFields>
 
-export const copyIssueFields = {
+export const paperCopyHandoutFields = {
   memberIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.members'}, requiredTickedIds()),
   givenOn: field.actDay({label: 'agenda.copy.givenOn'}),
 }
-export type CopyIssueInput = Input<typeof copyIssueFields>
+export type PaperCopyHandoutInput = Input<typeof paperCopyHandoutFields>
 
-export const copyReturnFields = {
+export const paperCopyReturnFields = {
   copyIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.many'}, requiredTickedIds()),
   returnedOn: field.actDay({label: 'agenda.copy.returnedOn'}),
 }
-export type CopyReturnInput = Input<typeof copyReturnFields>
+export type PaperCopyReturnInput = Input<typeof paperCopyReturnFields>
 
-export const copyCorrectionFields = {
-  givenOn: copyIssueFields.givenOn,
+export const paperCopyCorrectionFields = {
+  givenOn: paperCopyHandoutFields.givenOn,
   returnedOn: field.actDay({label: 'agenda.copy.returnedOn', optional: true}),
   remove: field.checkbox({label: 'agenda.copy.remove'}),
   reason: correctionReason,
 }
-export type CopyCorrection = Input<typeof copyCorrectionFields>
+export type PaperCopyCorrectionInput = Input<typeof paperCopyCorrectionFields>

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
-import {confirmButton, type Panel, type PersonalReader, pdfjsUrl} from '#web'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
+import {confirmButton, type PageReaderWithActor, type Panel, pdfjsUrl} from '#web'
 import {wasClosedWithoutVote, wasItemDealtWith} from '../correction/correction.ts'
 import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
@@ -14,8 +14,8 @@ import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import type {AgendaChangesNotice} from './agenda-change.page.ts'
 import {agendaItemPath} from './agenda-item.ts'
 import type {EnclosureModel} from './enclosures.page.ts'
-import {itemCopiesCard} from './item-copy.page.ts'
-import {goToPageForm, itemPackPageRanges, type PageLabels} from './pack-page.ts'
+import {buildSecretCopiesCard} from './item-copy.page.ts'
+import {buildGoToPageForm, formatItemPageRanges, type PageLabels} from './pack-page.ts'
 import {isRecusalActive} from './recusal.ts'
 import type {ItemCopyTable, SecretaryRecusalTable} from './tables.ts'
 
@@ -62,7 +62,7 @@ export type AgendaItemPageData = DecisionCardData & {
   history: RecordTimeline
 }
 
-export function agendaItemPage(read: AgendaItemPageData, reader: PersonalReader) {
+export function agendaItemPage(read: AgendaItemPageData, reader: PageReaderWithActor) {
   const {sitting, item, papers, from, panels, history} = read
   const {t} = reader
   const {row} = sitting
@@ -128,8 +128,8 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PersonalReader)
     proposal: item.proposal,
     withoutProposal: explainMissingProposal(read, t),
     minutes: read.minutes,
-    ...itemPackPageRanges(item, read.pageLabels),
-    goToPage: goToPageForm(row.id, read.pageLabels),
+    ...formatItemPageRanges(item, read.pageLabels),
+    goToPage: buildGoToPageForm(row.id, read.pageLabels),
     changes: read.changes,
     turning: buildItemNavigation(sitting, item, t),
     pack: isMeetingFromPaper(row) ? null : packPath(row.id),
@@ -146,12 +146,12 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PersonalReader)
     addPapers: editsPapers ? `${path}/papers` : null,
     retitle: editsPapers && papers.length > 0 ? `${path}/papers/titles` : null,
     removals: editsPapers ? papers.map(removalOf) : [],
-    copies: canEdit ? itemCopiesCard({row, item}, read.copies) : null,
+    copies: canEdit ? buildSecretCopiesCard({row, item}, read.copies) : null,
     concerned: canEdit ? buildPartiesCard(read, reader) : null,
     decision: buildDecisionCard(read, canEdit, reader),
     brought: read.brought,
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -171,7 +171,7 @@ function explainMissingProposal({sitting, item, papers}: AgendaItemPageData, t: 
 }
 
 /** Builds the card with the people whom the item concerns and the recused members. Only the secretary sees it. */
-function buildPartiesCard({sitting, item, parties, keepers, leaders}: AgendaItemPageData, {t}: PersonalReader) {
+function buildPartiesCard({sitting, item, parties, keepers, leaders}: AgendaItemPageData, {t}: PageReaderWithActor) {
   const own = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const deals = !isMeetingOver(sitting.row) && (item.state === 'waiting' || item.state === 'open')
   return {

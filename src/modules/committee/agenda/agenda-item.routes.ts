@@ -26,7 +26,7 @@ import {lockProceedings} from '../proceedings/proceedings.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {listResolutionBallots, listResolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {agendaChangesNotice} from './agenda-change.page.ts'
+import {buildAgendaChangesNotice} from './agenda-change.page.ts'
 import {
   addAgendaItem,
   addItemToLockedMeeting,
@@ -40,20 +40,20 @@ import {listAgendaItemParties, listCarryOverOrigins} from './agenda-item.store.t
 import {agendaItemPath, agendaItemSubject, agendaParts} from './agenda-item.ts'
 import {addAgendaAttachments} from './agenda-papers.actions.ts'
 import {pairFilesWithTitles, titledFileFields, validateAttachmentTitles} from './agenda-papers.fields.ts'
-import {enclosureWarning} from './agenda-papers.routes.ts'
+import {renderEnclosuresAndBuildWarning} from './agenda-papers.routes.ts'
 import {listEarlierDiscussionNotes} from './deferral.ts'
 import {buildEnclosureModels} from './enclosures.page.ts'
 import {listItemCopies} from './item-copy.store.ts'
-import {isItemOpenToMembers, listUnrecusedMembers, possibleConflictsNotice} from './item-members.ts'
+import {buildConflictOfInterestNotice, isItemOpenToMembers, listUnrecusedMembers} from './item-members.ts'
 import {findOwnItemNote} from './item-note.store.ts'
 import {decryptItemNote} from './item-note.ts'
 import {
-  agendaItemForms,
   agendaItemRoute,
-  itemTitleAsLead,
+  createAgendaItemFormGroup,
   loadRequestedAgendaItem,
   type MeetingItem,
   redirectToSavedItem,
+  useItemTitleAsPageSubtitle,
 } from './item-reading.ts'
 import {loadMinutesLinks} from './minutes-link.store.ts'
 import {findPossibleSuperiors, listSecretaryRecusals} from './recusal.store.ts'
@@ -114,7 +114,9 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     },
     redirect: agendaItemPath,
     async respond(item, {id}, ctx) {
-      const flash = (await enclosureWarning(deps, ctx.state.caller, item, item.fileIds)) ?? {key: 'agenda.said.added'}
+      const flash = (await renderEnclosuresAndBuildWarning(deps, ctx.state.caller, item, item.fileIds)) ?? {
+        key: 'agenda.said.added',
+      }
       const origin = findReturnPage(ctx, id)
       return redirectToSavedItem(ctx, deps, item, {flash, created: true, ...(origin && {location: origin.location})})
     },
@@ -127,7 +129,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     flash: null,
   })
 
-  const form = agendaItemForms(router, deps, 'agenda')
+  const form = createAgendaItemFormGroup(router, deps, 'agenda')
   form('edit', {
     path: `${agendaItemRoute}/edit`,
     requireOpen: requireWaiting,
@@ -148,7 +150,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireWaiting,
     fields: {reason: field.textarea(2000)},
     version: ({item}) => item.version,
-    page: itemTitleAsLead,
+    page: useItemTitleAsPageSubtitle,
     run: (tx, {row, item}, {reason}, {version}) => withdrawAgendaItem(tx, row.id, item.id, {reason, version}),
     redirect: (_, {row}) => meetingPath(row.id),
     flash: 'agenda.said.withdrawn',
@@ -177,7 +179,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     papers: await buildEnclosureModels(deps, item, sitting.numbers.get(item.id), reader.t),
     minutes: (await loadMinutesLinks(deps.db, caller.ability, [item])).get(item.id) ?? null,
     pageLabels: await loadPackPageLabels(deps.db, row.id),
-    changes: await agendaChangesNotice(deps, row, reader, item.id),
+    changes: await buildAgendaChangesNotice(deps, row, reader, item.id),
     parties,
     copies: await listItemCopies(deps.db, item.id),
     leaders: await findPossibleSuperiors(deps.db, officials(sitting.seats), officials(parties)),
@@ -194,7 +196,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
       : [],
     history: await loadTimeline(deps, caller, agendaItemSubject, item.id, lang),
   }
-  const tied = await possibleConflictsNotice(deps, sitting, item, reader)
+  const tied = await buildConflictOfInterestNotice(deps, sitting, item, reader)
   const now = row.state === 'open' ? buildLiveStatus(sitting, reader) : null
   const earlierNotes = await listEarlierDiscussionNotes(deps.db, item, reader)
   show(ctx, deps, 'committee/agenda/show', {...agendaItemPage(details, reader), tied, now, earlierNotes})

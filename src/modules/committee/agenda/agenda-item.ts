@@ -7,7 +7,7 @@ import type {AgendaItemTable, ItemState} from '../tables.ts'
 
 export const agendaItemSubject = 'AgendaItem'
 
-export const readEnclosuresJob = 'committee.read-enclosures'
+export const renderEnclosuresJobName = 'committee.read-enclosures'
 
 export const agendaItemPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${meetingPath(meetingId)}/items/${id}`
@@ -73,10 +73,10 @@ const enclosurePlace = (item: WithGaps, at: number) =>
  * Formats an enclosure's number, such as `4.1-2` for the second enclosure of item 4.1. The number does not change if an
  * earlier enclosure is withdrawn after the meeting notice.
  */
-export const enclosureNumber = (item: WithGaps, itemNumber: string, at: number): string =>
+export const formatEnclosureNumber = (item: WithGaps, itemNumber: string, at: number): string =>
   `${itemNumber}-${enclosurePlace(item, at)}`
 
-export const enclosureGapsAfterRemoval = (item: WithGaps, at: number): string =>
+export const addRetiredEnclosureNumber = (item: WithGaps, at: number): string =>
   JSON.stringify([...parseEnclosureGaps(item), enclosurePlace(item, at)].sort((a, b) => a - b))
 
 /** Splits text with one name per line into a list of distinct names. */

@@ -4,9 +4,9 @@ import {allFileKinds} from '#lib/file-kinds'
 import {
   fileById,
   filesOfRecord,
-  fileTitle,
   listEarlierFileVersions,
   readCustomFileTitle,
+  readFileDisplayTitle,
   removeFile,
   replaceFile,
   retitleFile,
@@ -17,7 +17,7 @@ import {lockEditableAgendaItem, lockMeetingAgenda, recordAgendaChange} from './a
 import {agendaItems} from './agenda-item.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
 import {enclosureSearchSource} from './agenda-search.store.ts'
-import {leaveEnclosureGap, listLaterCarriedItems} from './papers.store.ts'
+import {listLaterCarriedItems, retireEnclosureNumber} from './papers.store.ts'
 
 /**
  * Attaches files to an agenda item, and to any pending item to which it was carried over. The files of a secret item
@@ -94,7 +94,7 @@ export async function replaceAgendaAttachment(
   const fileId = await replaceFile(tx, old, {
     name,
     // After the notice, the file keeps the title that members saw on the agenda.
-    title: row.toldOn === null ? readCustomFileTitle(keys, old) : fileTitle({keys}, old),
+    title: row.toldOn === null ? readCustomFileTitle(keys, old) : readFileDisplayTitle({keys}, old),
     bytes,
     field: 'file',
     kinds: allFileKinds,
@@ -117,7 +117,7 @@ export async function removeAgendaAttachment(
   const row = await lockEditableAgendaItem(tx, meetingId, id, null)
   const files = await filesOfRecord(tx.db, agendaItemSubject, id)
   const attachment = orNotFound(files.find((each) => each.id === file))
-  await leaveEnclosureGap(tx.db, id, file)
+  await retireEnclosureNumber(tx.db, id, file)
   for (const each of [attachment, ...listEarlierFileVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
   // The name of an encrypted file must never be stored in plain text.

@@ -29,7 +29,7 @@ export const pairFilesWithTitles = ({files, fileTitles}: TitledFiles) =>
   files.map((file, at) => ({...file, title: splitLines(fileTitles)[at] ?? null}))
 
 /** Builds one title field for each attachment. `names` maps file IDs to file names. */
-export function attachmentTitleRows(names: ReadonlyMap<string, string>) {
+export function buildAttachmentTitleFields(names: ReadonlyMap<string, string>) {
   const keys = [...names.keys()]
   return field.rows({
     keys,

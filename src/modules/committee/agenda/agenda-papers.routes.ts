@@ -2,7 +2,13 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {z} from 'zod'
 import {type Caller, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
-import {currentFiles, filesOfRecord, fileTitle, loadRenditions, readFileName} from '#services/files'
+import {
+  filesOfRecord,
+  listLatestFileVersions,
+  loadRenditions,
+  readFileDisplayTitle,
+  readFileName,
+} from '#services/files'
 import {type Ctx, field, formGroup, type Routes, redirectAfterChange} from '#web'
 import {isMeetingOver, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
@@ -16,13 +22,18 @@ import {
   retitleAgendaAttachments,
 } from './agenda-papers.actions.ts'
 import {
-  attachmentTitleRows,
+  buildAttachmentTitleFields,
   pairFilesWithTitles,
   titledFileFields,
   validateAttachmentTitles,
 } from './agenda-papers.fields.ts'
 import {renderEnclosures} from './enclosure.ts'
-import {agendaItemForms, agendaItemRoute, itemTitleAsLead, loadEditableAgendaItem} from './item-reading.ts'
+import {
+  agendaItemRoute,
+  createAgendaItemFormGroup,
+  loadEditableAgendaItem,
+  useItemTitleAsPageSubtitle,
+} from './item-reading.ts'
 
 /**
  * Limits the list of file names in a flash message, which is stored in a cookie. The item's page lists all the files.
@@ -31,15 +42,19 @@ const maxNamesLength = 300
 const maxWaitMs = 10_000
 
 export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
-  const form = agendaItemForms(router, deps, 'agenda')
+  const form = createAgendaItemFormGroup(router, deps, 'agenda')
   const answer = async (ctx: Ctx, item: AgendaItemTable, ids: string[], key: string) =>
-    redirectAfterChange(ctx, agendaItemPath(item), (await enclosureWarning(deps, ctx.state.caller, item, ids)) ?? {key})
+    redirectAfterChange(
+      ctx,
+      agendaItemPath(item),
+      (await renderEnclosuresAndBuildWarning(deps, ctx.state.caller, item, ids)) ?? {key},
+    )
   form('papers', {
     path: `${agendaItemRoute}/papers`,
     fields: titledFileFields,
     check: validateAttachmentTitles,
     version: ({item}) => item.version,
-    page: itemTitleAsLead,
+    page: useItemTitleAsPageSubtitle,
     run: (tx, {row, item}, input) => addAgendaAttachments(tx, deps.keys, row.id, item.id, pairFilesWithTitles(input)),
     respond: (ids, {item}, ctx) => answer(ctx, item, ids, 'agenda.said.papers'),
   })
@@ -47,17 +62,17 @@ export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
     path: `${agendaItemRoute}/papers/titles`,
     async load(ctx) {
       const {row, item} = await loadEditableAgendaItem(ctx, deps)
-      return {row, item, files: currentFiles(await filesOfRecord(deps.db, agendaItemSubject, item.id))}
+      return {row, item, files: listLatestFileVersions(await filesOfRecord(deps.db, agendaItemSubject, item.id))}
     },
     requireOpen({row}) {
       if (isMeetingOver(row)) throw conflict('meeting.problem.over')
     },
-    fields: {titles: attachmentTitleRows(new Map())},
+    fields: {titles: buildAttachmentTitleFields(new Map())},
     adapt: ({files}) => ({
-      titles: attachmentTitleRows(new Map(files.map((file) => [file.id, readFileName(deps, file)]))),
+      titles: buildAttachmentTitleFields(new Map(files.map((file) => [file.id, readFileName(deps, file)]))),
     }),
     values: ({files}) =>
-      Object.fromEntries(files.map((file) => [field.rowField('title', file.id), fileTitle(deps, file)])),
+      Object.fromEntries(files.map((file) => [field.rowField('title', file.id), readFileDisplayTitle(deps, file)])),
     version: ({item}) => item.version,
     run(tx, {row, item}, {titles}, {version, ctx}) {
       // A file that was attached after the form was opened keeps its title.
@@ -71,7 +86,7 @@ export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
       removeAgendaAttachment(tx, {meetingId: row.id, id: item.id, file: param('file')}),
     flash: 'agenda.said.paperRemoved',
   })
-  agendaItemForms(
+  createAgendaItemFormGroup(
     router,
     deps,
     'pack.form',
@@ -111,7 +126,7 @@ export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
  * Processes newly uploaded files for the meeting pack, and returns a warning that names those the secretary must check.
  * Processing that exceeds the wait limit continues in the background.
  */
-export async function enclosureWarning(
+export async function renderEnclosuresAndBuildWarning(
   deps: Deps,
   caller: Caller,
   item: {id: string},

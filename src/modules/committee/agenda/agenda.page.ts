@@ -1,20 +1,20 @@
 // The agenda in its five parts, as the page of a meeting shows it.
-import type {PersonalReader} from '#web'
-import {instantButton} from '../meeting/instant-button.ts'
+import type {PageReaderWithActor} from '#web'
+import {buildOneClickButton} from '../meeting/instant-button.ts'
 import {isMeetingOver, meetingPath} from '../meeting/meeting.ts'
-import type {MeetingFile} from '../meeting/meeting-file.ts'
-import {agendaItemBadge, describeItemOutcome, pendingConfirmationPath} from '../meeting/now.page.ts'
+import type {FullMeetingData} from '../meeting/meeting-file.ts'
+import {agendaItemBadge, describeItemOutcome, findPendingMinutesConfirmationPath} from '../meeting/now.page.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {agendaItemPath, agendaParts} from './agenda-item.ts'
-import {activeItemPageLabels, enclosurePageAnchor, itemPackPageRanges} from './pack-page.ts'
-import {withheldItemsText} from './withheld-item.ts'
+import {enclosurePageAnchor, formatItemPageRanges, getPageLabelsUnlessWithdrawn} from './pack-page.ts'
+import {formatWithheldItemsNote} from './withheld-item.ts'
 
 export function buildAgendaSections(
-  file: MeetingFile,
+  file: FullMeetingData,
   unconfirmed: readonly MinutesTable[],
   canEdit: boolean,
-  reader: PersonalReader,
+  reader: PageReaderWithActor,
 ) {
   const {row} = file
   const changes = canEdit && !isMeetingOver(row)
@@ -22,17 +22,17 @@ export function buildAgendaSections(
     part,
     name: reader.t(`agenda.part.${part}`),
     add: changes ? `${meetingPath(row.id)}/items/new?part=${part}` : null,
-    withheld: withheldItemsText(file.withheld, reader.t, Number(part)),
+    withheld: formatWithheldItemsNote(file.withheld, reader.t, Number(part)),
     items: file.items
       .filter((item) => item.part === Number(part) && (item.state !== 'withdrawn' || item.toldOn !== null))
       .map((item) => ({
         ...buildItemRow(file, item, canEdit, reader),
-        confirm: pendingConfirmationPath(file, item, unconfirmed),
+        confirm: findPendingMinutesConfirmationPath(file, item, unconfirmed),
       })),
   }))
 }
 
-function buildItemRow(file: MeetingFile, item: AgendaItemTable, canEdit: boolean, {t}: PersonalReader) {
+function buildItemRow(file: FullMeetingData, item: AgendaItemTable, canEdit: boolean, {t}: PageReaderWithActor) {
   const path = agendaItemPath(item)
   const parties = file.recusals.filter(
     ({itemId, liftedAt, kept}) => itemId === item.id && liftedAt === null && kept === 0,
@@ -46,24 +46,24 @@ function buildItemRow(file: MeetingFile, item: AgendaItemTable, canEdit: boolean
     secrecy: item.secrecy === 'open' ? null : t(`agenda.secrecy.${item.secrecy}`),
     badge: item.state === 'waiting' ? null : agendaItemBadge(item.state, t),
     outcome: describeItemOutcome(file, item.id, t),
-    ...itemPackPageRanges(item, file.pageLabels),
+    ...formatItemPageRanges(item, file.pageLabels),
     papers: file.files
       .filter(({itemId}) => itemId === item.id)
       .map((paper) => ({
         ...paper,
-        packPages: formatPageRange(activeItemPageLabels(item, file.pageLabels).get(paper.id)),
+        packPages: formatPageRange(getPageLabelsUnlessWithdrawn(item, file.pageLabels).get(paper.id)),
         firstPage: `${path}#${enclosurePageAnchor(paper.id, 0)}`,
       })),
     minutes: file.minutesLinks.get(item.id) ?? null,
     out: canEdit && parties.length > 0 ? t('agenda.out', {count: parties.length}) : null,
     moves: (canEdit && file.row.state === 'draft' ? moveDirections(file, item) : []).map((to) =>
-      instantButton({action: `${path}/place`, label: t(`agenda.move.${to}`), hidden: {to}}, t),
+      buildOneClickButton({action: `${path}/place`, label: t(`agenda.move.${to}`), hidden: {to}}, t),
     ),
   }
 }
 
 /** Lists the directions in which an item can move within its part of the agenda. */
-function moveDirections({items}: MeetingFile, {id, part}: AgendaItemTable): ('up' | 'down')[] {
+function moveDirections({items}: FullMeetingData, {id, part}: AgendaItemTable): ('up' | 'down')[] {
   const siblings = items.filter((item) => item.part === part && item.state !== 'withdrawn')
   return [
     ...(siblings.at(0)?.id === id ? [] : ['up' as const]),

@@ -3,12 +3,12 @@ import {extname} from 'node:path'
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
-import {currentFiles, type FileTable, filesOfRecord, listEarlierFileVersions} from '#services/files'
+import {type FileTable, filesOfRecord, listEarlierFileVersions, listLatestFileVersions} from '#services/files'
 import {formatDay} from '#thai'
 import {meetingById} from '../meeting/meeting.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {listAgendaItemPositions} from './agenda-item.store.ts'
-import {agendaItemSubject, enclosureNumber, numberAgendaItems} from './agenda-item.ts'
+import {agendaItemSubject, formatEnclosureNumber, numberAgendaItems} from './agenda-item.ts'
 import {agendaItemById} from './papers.store.ts'
 
 /**
@@ -57,9 +57,9 @@ function formatVersionedNumber(
   file: FileTable,
   itemNumber: string,
 ): string {
-  const at = currentFiles(files).findIndex((each) =>
+  const at = listLatestFileVersions(files).findIndex((each) =>
     [each, ...listEarlierFileVersions(files, each)].some(({id}) => id === file.id),
   )
-  const number = enclosureNumber(item, itemNumber, at)
+  const number = formatEnclosureNumber(item, itemNumber, at)
   return file.replacedBy ? `${number} ฉบับเดิม ${listEarlierFileVersions(files, file).length + 1}` : number
 }

@@ -4,7 +4,7 @@ import {type FileTable, renderFiles, retryRendition} from '#services/files'
 import {scheduleJob} from '#services/jobs'
 import {schedulePackNumbering} from '../pack/pack.listener.ts'
 import {recordAgendaChange} from './agenda-item.actions.ts'
-import {readEnclosuresJob} from './agenda-item.ts'
+import {renderEnclosuresJobName} from './agenda-item.ts'
 import {enclosureSearchSource} from './agenda-search.store.ts'
 import {agendaItemById, listUnrenderedEnclosures} from './papers.store.ts'
 
@@ -39,5 +39,5 @@ export async function scheduleEnclosureRendering({db}: Tx, events: readonly Reco
   const brings = /^files\.file\.attached$|\.(added|carried-over)$/
   const itemIds = events.flatMap(({type, subjectId}) => (brings.test(type) ? subjectId : []))
   if (itemIds.length > 0 && (await listUnrenderedEnclosures(db, itemIds)).length > 0)
-    await scheduleJob(db, {kind: readEnclosuresJob, slot: readEnclosuresJob})
+    await scheduleJob(db, {kind: renderEnclosuresJobName, slot: renderEnclosuresJobName})
 }

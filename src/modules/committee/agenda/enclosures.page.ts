@@ -1,18 +1,18 @@
 // An item's enclosures as its page shows them, with the versions that they replaced.
 import type {Deps, Translate} from '#core'
 import {
-  currentFiles,
   filesOfRecord,
-  fileTitle,
   listEarlierFileVersions,
+  listLatestFileVersions,
   loadRenditions,
+  readFileDisplayTitle,
   toFileView,
 } from '#services/files'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {agendaItemSubject, enclosureNumber} from './agenda-item.ts'
-import {activeItemPageLabels, enclosurePageAnchor, formatEnclosurePage} from './pack-page.ts'
+import {agendaItemSubject, formatEnclosureNumber} from './agenda-item.ts'
+import {enclosurePageAnchor, formatEnclosurePage, getPageLabelsUnlessWithdrawn} from './pack-page.ts'
 
 export async function buildEnclosureModels(
   deps: Deps,
@@ -21,9 +21,9 @@ export async function buildEnclosureModels(
   t: Translate,
 ) {
   const all = await filesOfRecord(deps.db, agendaItemSubject, item.id)
-  const files = currentFiles(all)
+  const files = listLatestFileVersions(all)
   const renditions = await loadRenditions(deps.db, files)
-  const labels = activeItemPageLabels(item, await loadPackPageLabels(deps.db, item.meetingId))
+  const labels = getPageLabelsUnlessWithdrawn(item, await loadPackPageLabels(deps.db, item.meetingId))
   return files.map((file, at) => {
     const shown = toFileView(deps, file, t)
     const {outcome = 'unread', pages = 0, chunks = 0} = renditions.get(file.id) ?? {}
@@ -33,8 +33,10 @@ export async function buildEnclosureModels(
     const pdf = picture ? null : chunks > 0 ? `${shown.href}?pdf` : isPdf ? shown.href : null
     return {
       ...shown,
-      number: number ? enclosureNumber(item, number, at) : null,
-      title: number ? `${enclosureNumber(item, number, at)} ${fileTitle(deps, file)}` : fileTitle(deps, file),
+      number: number ? formatEnclosureNumber(item, number, at) : null,
+      title: number
+        ? `${formatEnclosureNumber(item, number, at)} ${readFileDisplayTitle(deps, file)}`
+        : readFileDisplayTitle(deps, file),
       packPages: formatPageRange(labels.get(file.id)),
       sheets: Array.from({length: picture ? 1 : pages}, (_, page) => ({
         anchor: enclosurePageAnchor(file.id, page),

@@ -1,14 +1,14 @@
 import type {Tx} from '#core'
 import {conflict, invalid, newId, type Problem, pluckIds} from '#lib'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {lockEditableAgendaItem, lockMeetingAgenda} from './agenda-item.actions.ts'
-import type {CopyCorrection, CopyIssueInput, CopyReturnInput} from './agenda-item.fields.ts'
+import type {PaperCopyCorrectionInput, PaperCopyHandoutInput, PaperCopyReturnInput} from './agenda-item.fields.ts'
 import {agendaItems} from './agenda-item.store.ts'
 import {insertItemCopies, itemCopies, listItemCopies, markItemCopiesReturned} from './item-copy.store.ts'
-import {isCopyUnreturned, membersEligibleForCopy} from './item-copy.ts'
+import {isCopyUnreturned, listMembersEligibleForSecretCopy} from './item-copy.ts'
 import {listItemRecusals} from './recusal.store.ts'
 import type {ItemCopyTable} from './tables.ts'
 
@@ -17,13 +17,18 @@ import type {ItemCopyTable} from './tables.ts'
  * number is used twice.
  * @throws Refusal conflict: the item is not secret, or the meeting is over; invalid at `memberIds`, `givenOn`
  */
-export async function issueItemCopies(tx: Tx, meetingId: string, itemId: string, input: CopyIssueInput): Promise<void> {
+export async function issueItemCopies(
+  tx: Tx,
+  meetingId: string,
+  itemId: string,
+  input: PaperCopyHandoutInput,
+): Promise<void> {
   const meeting = await lockMeetingAgenda(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
   if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
   const copies = await listItemCopies(tx.db, itemId)
   const seats = await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn)
-  const eligible = membersEligibleForCopy(seats, copies, await listItemRecusals(tx.db, [itemId]))
+  const eligible = listMembersEligibleForSecretCopy(seats, copies, await listItemRecusals(tx.db, [itemId]))
   const members = eligible.filter(({id}) => input.memberIds.includes(id))
   const problems: Problem[] = []
   if (members.length < input.memberIds.length)
@@ -85,7 +90,7 @@ export async function recordItemCopyReturns(
   tx: Tx,
   meetingId: string,
   itemId: string,
-  input: CopyReturnInput,
+  input: PaperCopyReturnInput,
 ): Promise<void> {
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
@@ -108,16 +113,16 @@ export async function recordItemCopyReturns(
  * Corrects a copy's issue and return dates, or deletes a copy that was never issued.
  * @throws Refusal invalid at `givenOn` or `returnedOn`
  */
-export async function correctItemCopy(tx: Tx, {id, itemId, meetingId}: ItemCopyTable, input: CopyCorrection) {
+export async function correctItemCopy(tx: Tx, {id, itemId, meetingId}: ItemCopyTable, input: PaperCopyCorrectionInput) {
   const {givenOn, returnedOn, reason} = input
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const {unitId} = await lockEditableAgendaItem(tx, meetingId, itemId, null)
   const copy = await itemCopies.locked(tx, id, null, {itemId})
   const named = {copies: [`${copy.number} ${copy.memberName}`]}
   if (input.remove) return itemCopies.remove(tx, copy, 'copy-removed', {unitId, reason, before: named})
-  const problems = givenOn > tx.today ? [problemAt('givenOn', 'agenda.copy.ahead')] : []
-  if (returnedOn && returnedOn > tx.today) problems.push(problemAt('returnedOn', 'agenda.copy.ahead'))
-  else if (returnedOn && returnedOn < givenOn) problems.push(problemAt('returnedOn', 'agenda.copy.beforeGiven'))
+  const problems = givenOn > tx.today ? [buildFieldError('givenOn', 'agenda.copy.ahead')] : []
+  if (returnedOn && returnedOn > tx.today) problems.push(buildFieldError('returnedOn', 'agenda.copy.ahead'))
+  else if (returnedOn && returnedOn < givenOn) problems.push(buildFieldError('returnedOn', 'agenda.copy.beforeGiven'))
   if (problems.length > 0) throw invalid(problems)
   await itemCopies.change(tx, copy, {givenOn, returnedOn}, 'copy-corrected', {unitId, reason, after: named})
 }

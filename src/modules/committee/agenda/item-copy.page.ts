@@ -13,7 +13,7 @@ type ItemInMeeting = {row: MeetingRow; item: AgendaItemTable}
  * Builds the card that lists the numbered copies of a secret agenda item's documents and who received each. Returns
  * null if the item is not secret and has no copies.
  */
-export function itemCopiesCard({row, item}: ItemInMeeting, copies: readonly ItemCopyTable[]) {
+export function buildSecretCopiesCard({row, item}: ItemInMeeting, copies: readonly ItemCopyTable[]) {
   if (item.secrecy === 'open' && copies.length === 0) return null
   const path = itemCopiesPath(item)
   return {
@@ -32,7 +32,7 @@ export function itemCopiesCard({row, item}: ItemInMeeting, copies: readonly Item
 }
 
 /** Reminds the secretary, once the meeting is over, of copies that were not returned. */
-export const unreturnedCopiesNotice = (out: readonly UnreturnedCopy[], t: Translate) => ({
+export const buildUnreturnedCopiesNotice = (out: readonly UnreturnedCopy[], t: Translate) => ({
   tone: 'attention',
   title: t('agenda.copy.stillOut', {count: out.length}),
   text: null,

@@ -4,37 +4,37 @@ import {showDocument} from '#services/documents'
 import type {Ctx, Routes} from '#web'
 import {buildSecretEnclosureSheet} from '../meeting/agenda.paper.ts'
 import {isMeetingOver} from '../meeting/meeting.ts'
-import {seatOptions} from '../meeting/meeting-reading.ts'
+import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
-import {copyCorrectionFields, copyIssueFields, copyReturnFields} from './agenda-item.fields.ts'
+import {paperCopyCorrectionFields, paperCopyHandoutFields, paperCopyReturnFields} from './agenda-item.fields.ts'
 import {listAgendaItemPositions} from './agenda-item.store.ts'
 import {numberAgendaItems} from './agenda-item.ts'
 import {formatSecretDocumentTitle} from './download-name.ts'
 import {correctItemCopy, issueItemCopies, recordItemCopyReturns} from './item-copy.actions.ts'
 import {listItemCopies} from './item-copy.store.ts'
-import {isCopyUnreturned, itemCopiesPath, membersEligibleForCopy} from './item-copy.ts'
-import {agendaItemForms, loadEditableAgendaItem} from './item-reading.ts'
+import {isCopyUnreturned, itemCopiesPath, listMembersEligibleForSecretCopy} from './item-copy.ts'
+import {createAgendaItemFormGroup, loadEditableAgendaItem} from './item-reading.ts'
 import {listItemRecusals} from './recusal.store.ts'
 
 const path = itemCopiesPath({meetingId: ':id', id: ':item'})
 
 export function itemCopyRoutes(router: Routes, deps: Deps): void {
-  const form = agendaItemForms(router, deps, 'agenda.copy')
+  const form = createAgendaItemFormGroup(router, deps, 'agenda.copy')
   form('give', {
     path,
     requireOpen({row, item}) {
       if (isMeetingOver(row)) throw conflict('meeting.problem.over')
       if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
     },
-    fields: copyIssueFields,
+    fields: paperCopyHandoutFields,
     async widgets({row, item}) {
       const seats = await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)
-      const eligible = membersEligibleForCopy(
+      const eligible = listMembersEligibleForSecretCopy(
         seats,
         await listItemCopies(deps.db, item.id),
         await listItemRecusals(deps.db, [item.id]),
       )
-      return {memberIds: {options: seatOptions(eligible)}}
+      return {memberIds: {options: buildMemberSelectOptions(eligible)}}
     },
     values: () => ({givenOn: deps.clock.today()}),
     run: (tx, {row, item}, input) => issueItemCopies(tx, row.id, item.id, input),
@@ -54,7 +54,7 @@ export function itemCopyRoutes(router: Routes, deps: Deps): void {
     requireOpen({copies}) {
       if (copies.length === 0) throw conflict('agenda.copy.notOut')
     },
-    fields: copyReturnFields,
+    fields: paperCopyReturnFields,
     widgets: ({copies}, t) => ({
       copyIds: {
         options: copies.map(({id, number, memberName: name}) => ({
@@ -75,7 +75,7 @@ export function itemCopyRoutes(router: Routes, deps: Deps): void {
       if (!copy) throw notFound()
       return {row, item, copy}
     },
-    fields: copyCorrectionFields,
+    fields: paperCopyCorrectionFields,
     values: ({copy}) => copy,
     lead: ({copy}) => ({number: copy.number, name: copy.memberName}),
     run: (tx, {copy}, input) => correctItemCopy(tx, copy, input),

@@ -11,7 +11,7 @@ export const itemCopiesPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>):
 export const isCopyUnreturned = ({returnedOn, electronic}: ItemCopyTable): boolean => returnedOn === null && !electronic
 
 /** Members who may be given a copy: they are not recused from the item and have no copy yet. */
-export function membersEligibleForCopy<S extends {id: string}>(
+export function listMembersEligibleForSecretCopy<S extends {id: string}>(
   seats: readonly S[],
   copies: readonly ItemCopyTable[],
   recusals: readonly Pick<RecusalTable, 'memberId' | 'kept' | 'liftedAt'>[],

@@ -2,7 +2,7 @@
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {orNotFound} from '#lib'
 import {findConflictedPeople} from '#services/interests'
-import type {PersonalReader} from '#web'
+import type {PageReaderWithActor} from '#web'
 import {type ActingMembers, findActingMembers} from '../committee/acting-member.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
@@ -32,7 +32,7 @@ export async function listUnrecusedMembers(db: Reader, {row, item}: ItemOnAgenda
   )
 }
 
-export const resolveActingOnItem = async (
+export const findMembersUserMayActFor = async (
   db: Reader,
   {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
   of: ItemOnAgenda,
@@ -43,7 +43,10 @@ export const resolveActingOnItem = async (
  * Locks the meeting, as every agenda change does, and loads an item. Requires only the permission to read the item.
  * @throws Refusal not-found
  */
-export async function lockMeetingForItemReader(tx: Tx, {id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>) {
+export async function lockMeetingAndLoadVisibleItem(
+  tx: Tx,
+  {id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>,
+) {
   const row = await meetings.locked(tx, meetingId, null)
   const item = orNotFound(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, id))
   return {row, item}
@@ -54,11 +57,11 @@ export async function lockMeetingForItemReader(tx: Tx, {id, meetingId}: Pick<Age
  * see all such members, and a member sees only their own name. Members whose recusal is already recorded are omitted.
  * The warning does not recuse anyone.
  */
-export async function possibleConflictsNotice(
+export async function buildConflictOfInterestNotice(
   deps: Deps,
   sitting: LiveMeeting,
   item: AgendaItemTable,
-  {ability, actor, t}: PersonalReader,
+  {ability, actor, t}: PageReaderWithActor,
 ) {
   const {accountId} = actor
   if (item.state !== 'waiting' && item.state !== 'open') return null

@@ -1,9 +1,9 @@
 import {type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {sameText} from '#thai'
-import {getPageReader, type PersonalReader, type Routes} from '#web'
-import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {isSameNormalisedText} from '#thai'
+import {getPageReader, type PageReaderWithActor, type Routes} from '#web'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
@@ -14,7 +14,7 @@ import {numberAgendaItems} from './agenda-item.ts'
 import {formatSecretDocumentTitle} from './download-name.ts'
 import {findOwnItemNote, listOwnMeetingNotes, lockOwnItemNote, privateItemNotes} from './item-note.store.ts'
 import {decryptItemNote, encryptItemNote} from './item-note.ts'
-import {agendaItemForms, agendaItemRoute, loadRequestedAgendaItem} from './item-reading.ts'
+import {agendaItemRoute, createAgendaItemFormGroup, loadRequestedAgendaItem} from './item-reading.ts'
 import {listEarlierCarriedItems, listLaterCarriedItems} from './papers.store.ts'
 
 const noteConflict = () => conflict('agenda.note.changedMeanwhile')
@@ -37,7 +37,9 @@ async function writeNote(
   const row = await lockOwnItemNote(tx.db, itemId, accountId)
   const stored = (row && decryptItemNote(keys, row)) ?? ''
   const isUnchanged =
-    was === undefined ? (row?.version ?? 0) === version : [was, text ?? ''].some((each) => sameText(each, stored))
+    was === undefined
+      ? (row?.version ?? 0) === version
+      : [was, text ?? ''].some((each) => isSameNormalisedText(each, stored))
   if (!isUnchanged) throw noteConflict()
   const textSealed = text === null ? null : encryptItemNote(keys, text)
   // An item that was carried over appears on several agendas, and the user's note is saved on each of them. If the note
@@ -60,7 +62,7 @@ async function writeNote(
 }
 
 /** Builds the printable sheet of a member's private notes on an agenda. */
-async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader) {
+async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PageReaderWithActor) {
   const items = await listVisibleAgendaItems(db, ability, row.id)
   const numbers = numberAgendaItems(await listAgendaItemPositions(db, row.id))
   const byItem = new Map(
@@ -68,7 +70,7 @@ async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}
   )
   return {
     ...buildMeetingHeading(row),
-    title: `บันทึกส่วนตัว การประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
+    title: `บันทึกส่วนตัว การประชุม${prependSpaceIfAbbreviated(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
     secrecy: highestSecrecyLabel(items.filter(({id}) => byItem.has(id))),
@@ -82,7 +84,7 @@ async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}
 }
 
 export function privateNoteRoutes(router: Routes, deps: Deps): void {
-  const form = agendaItemForms(router, deps, 'agenda')
+  const form = createAgendaItemFormGroup(router, deps, 'agenda')
   form('note', {
     path: `${agendaItemRoute}/note`,
     async load(ctx) {

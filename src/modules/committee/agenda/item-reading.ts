@@ -31,13 +31,13 @@ export const loadEditableAgendaItem = async (ctx: Ctx, deps: Deps) =>
  * Loads the meeting and agenda item in the URL for editing, together with the meeting's current attendance, recusals
  * and resolutions.
  */
-export async function loadItemWithSitting(ctx: Ctx, deps: Deps) {
+export async function loadItemWithLiveMeeting(ctx: Ctx, deps: Deps) {
   const {row, item} = await loadEditableAgendaItem(ctx, deps)
   return {row, item, sitting: await loadLiveMeeting(deps, row, ctx.state.caller)}
 }
 
 /** Builds the group of forms under an agenda item's path. A form's messages have the prefix `<messages>.<name>`. */
-export const agendaItemForms = (router: Routes, deps: Deps, messages: string) =>
+export const createAgendaItemFormGroup = (router: Routes, deps: Deps, messages: string) =>
   formGroup(router, deps, {
     messages,
     keyOf: (name) => `${messages}.${name}`,
@@ -45,7 +45,7 @@ export const agendaItemForms = (router: Routes, deps: Deps, messages: string) =>
     above: ({row, item}, t) => [...meetingCrumbs(row, t), {label: item.title, href: agendaItemPath(item)}],
   })
 
-export const itemTitleAsLead = ({item}: Pick<MeetingItem, 'item'>) => ({lead: item.title})
+export const useItemTitleAsPageSubtitle = ({item}: Pick<MeetingItem, 'item'>) => ({lead: item.title})
 
 /**
  * Redirects to an agenda item after it was saved. A secretary who listed themselves among the people whom the item

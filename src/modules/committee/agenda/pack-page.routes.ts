@@ -11,7 +11,13 @@ import {findVisibleAgendaItem, listAgendaItemPositions} from './agenda-item.stor
 import {agendaItemPath, agendaItemSubject, numberAgendaItems} from './agenda-item.ts'
 import {loadMinutesLinks} from './minutes-link.store.ts'
 import {wasPageInPack} from './pack-page.store.ts'
-import {enclosurePageAnchor, goToPageForm, goToPagePath, type PageLabels, parseEnteredPageNumber} from './pack-page.ts'
+import {
+  buildGoToPageForm,
+  enclosurePageAnchor,
+  goToPagePath,
+  type PageLabels,
+  parseEnteredPageNumber,
+} from './pack-page.ts'
 
 export function packPageRoutes(router: Routes, deps: Deps): void {
   router.get(goToPagePath(':id'), async (ctx) => {
@@ -24,7 +30,7 @@ export function packPageRoutes(router: Routes, deps: Deps): void {
     show(ctx, deps, 'committee/agenda/go-to-page', {
       ...pageHead(t('pack.page.goTo'), ...meetingCrumbs(row, t)),
       why: t(found.key, found.values),
-      goToPage: goToPageForm(row.id, labels, typed),
+      goToPage: buildGoToPageForm(row.id, labels, typed),
       contents: `${meetingPath(row.id)}#agenda`,
     })
   })

@@ -1,6 +1,6 @@
 // The page numbers, labels and anchors with which a meeting pack is read on screen.
 import type {Translate} from '#core'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {meetingPath} from '../meeting/meeting.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -11,7 +11,7 @@ export type PageLabels = ReadonlyMap<string, readonly string[]>
 export const goToPagePath = (meetingId: string): string => `${meetingPath(meetingId)}/page`
 
 /** Builds the model of the view `_go-to-page`. Returns null while the pack has no page numbers. */
-export const goToPageForm = (meetingId: string, labels: PageLabels, typed = '') =>
+export const buildGoToPageForm = (meetingId: string, labels: PageLabels, typed = '') =>
   labels.size > 0 ? {action: goToPagePath(meetingId), typed} : null
 
 /** Returns the HTML anchor of one page of an enclosure. `at` counts from 0. */
@@ -22,11 +22,11 @@ export const formatEnclosurePage = (labels: readonly string[] | undefined, at: n
   labels?.[at] ? t('pack.page.inPack', {page: labels[at]}) : t('pack.page.inFile', {page: at + 1})
 
 /** Returns the pack's page numbers, or none for a withdrawn item, whose pages are no longer in the pack. */
-export const activeItemPageLabels = ({state}: AgendaItemTable, labels: PageLabels): PageLabels =>
+export const getPageLabelsUnlessWithdrawn = ({state}: AgendaItemTable, labels: PageLabels): PageLabels =>
   state === 'withdrawn' ? new Map() : labels
 
-export function itemPackPageRanges(item: AgendaItemTable, all: PageLabels) {
-  const labels = activeItemPageLabels(item, all)
+export function formatItemPageRanges(item: AgendaItemTable, all: PageLabels) {
+  const labels = getPageLabelsUnlessWithdrawn(item, all)
   return {
     packPages: formatPageRange(labels.get(item.id)),
     minutesPages: formatPageRange(labels.get(`minutes-${item.id}`)),
@@ -38,4 +38,4 @@ export function itemPackPageRanges(item: AgendaItemTable, all: PageLabels) {
  * number.
  */
 export const parseEnteredPageNumber = (typed: string): string | null =>
-  /^(?:หน้า(?:ที่)?|น\.|page|p\.?)?0*(\d[\dก-ฮ./-]{0,20}?)\.?$/.exec(searchText(typed))?.[1] ?? null
+  /^(?:หน้า(?:ที่)?|น\.|page|p\.?)?0*(\d[\dก-ฮ./-]{0,20}?)\.?$/.exec(buildNormalisedSearchText(typed))?.[1] ?? null

@@ -1,7 +1,7 @@
 import type {Reader, Writer} from '#core'
-import {currentFiles, filesOfRecord} from '#services/files'
+import {filesOfRecord, listLatestFileVersions} from '#services/files'
 import type {AgendaItemTable} from '../tables.ts'
-import {agendaItemSubject, enclosureGapsAfterRemoval} from './agenda-item.ts'
+import {addRetiredEnclosureNumber, agendaItemSubject} from './agenda-item.ts'
 
 export const agendaItemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
   db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
@@ -55,7 +55,7 @@ export const eraseWithdrawnFileNames = (db: Writer, itemId: string) =>
     .where('kind', '=', 'paperWithdrawn')
     .execute()
 
-export const secretItemIds = (db: Reader) =>
+export const listSecretAgendaItemIds = (db: Reader) =>
   db.selectFrom('agendaItem').select('id').where('secrecy', '<>', 'open').execute()
 
 /** Items that were carried over and are still to be dealt with. */
@@ -72,7 +72,7 @@ export const listPendingCarriedItems = (db: Reader) =>
  * Finds the request by which a department proposed this agenda item. Returns it only if the department chose to send
  * the attachments of the underlying record along.
  */
-export const findOfferWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
+export const findAgendaProposalWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
   db
     .selectFrom('agendaOffer')
     .select(['subject', 'subjectId', 'recordedAt'])
@@ -119,7 +119,7 @@ export const findNextEnclosureToRetry = (db: Reader) =>
     .orderBy('fileRendition.retryAt')
     .executeTakeFirst()
 
-export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
+export const hasEnclosuresAwaitingConversion = async (db: Reader): Promise<boolean> =>
   (await selectEnclosureToRetry(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length >
   0
 
@@ -127,13 +127,15 @@ export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
  * Marks an enclosure's number as unused, so that the following enclosures are not renumbered after members have
  * received the agenda. Call this before withdrawing the enclosure.
  */
-export async function leaveEnclosureGap(db: Writer, itemId: string, fileId: string): Promise<void> {
+export async function retireEnclosureNumber(db: Writer, itemId: string, fileId: string): Promise<void> {
   const item = await agendaItemById(db, itemId)
-  const at = currentFiles(await filesOfRecord(db, agendaItemSubject, itemId)).findIndex(({id}) => id === fileId)
+  const at = listLatestFileVersions(await filesOfRecord(db, agendaItemSubject, itemId)).findIndex(
+    ({id}) => id === fileId,
+  )
   if (item.toldOn === null || at < 0) return
   await db
     .updateTable('agendaItem')
-    .set({enclosureGaps: enclosureGapsAfterRemoval(item, at)})
+    .set({enclosureGaps: addRetiredEnclosureNumber(item, at)})
     .where('id', '=', itemId)
     .execute()
 }

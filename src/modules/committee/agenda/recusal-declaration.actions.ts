@@ -7,7 +7,7 @@ import type {RecusalGround} from '../meeting/procedure.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable, RecusalTable} from '../tables.ts'
 import {agendaItems, listAgendaItemParties} from './agenda-item.store.ts'
-import {isItemOpenToMembers, listUnrecusedMembers, lockMeetingForItemReader} from './item-members.ts'
+import {isItemOpenToMembers, listUnrecusedMembers, lockMeetingAndLoadVisibleItem} from './item-members.ts'
 import {recusals} from './recusal.store.ts'
 import {isRecusalActive, seatPersonId} from './recusal.ts'
 import {findInterestConflicts} from './recusal-detection.ts'
@@ -19,7 +19,7 @@ type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
  * @throws Refusal not-found; forbidden: the user has no seat at this meeting; conflict: the item has been dealt with
  */
 export async function declareInterest(tx: Tx, on: Item, {ground, note}: {ground: RecusalGround; note: string | null}) {
-  const {row, item} = await lockMeetingForItemReader(tx, on)
+  const {row, item} = await lockMeetingAndLoadVisibleItem(tx, on)
   const {accountId} = tx.actor
   const seat = (await listUnrecusedMembers(tx.db, {row, item})).find(
     (each) => accountId && each.accountId === accountId,

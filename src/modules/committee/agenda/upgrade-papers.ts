@@ -3,11 +3,11 @@
 // encrypted existing attachments.
 import {type RecordedEvent, type Tx, transact} from '#core'
 import type {Keys} from '#lib'
-import {copyFiles, currentFiles, filesOfRecord, readFileName, sealFiles} from '#services/files'
+import {copyFiles, encryptRecordFiles, filesOfRecord, listLatestFileVersions, readFileName} from '#services/files'
 import type {JobRunner} from '#services/jobs'
-import {openCommittees} from '../committee/committee.store.ts'
+import {listOpenCommittees} from '../committee/committee.store.ts'
 import {syncAnswerEnclosures} from '../follow-up/answer-files.ts'
-import {listAnswerCopies} from '../follow-up/follow-up.store.ts'
+import {listCopiedAnswerFiles} from '../follow-up/follow-up.store.ts'
 import {propagateOrderSecrecy} from '../offer/secret-order.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {recordAgendaChange} from './agenda-item.actions.ts'
@@ -17,12 +17,12 @@ import {carryNotesAndQuestions} from './carry-over.ts'
 import {
   agendaItemById,
   eraseWithdrawnFileNames,
-  findOfferWithFiles,
+  findAgendaProposalWithFiles,
   hasCarriedAttachments,
   hasWithdrawnFileNames,
   listEarlierCarriedItems,
   listPendingCarriedItems,
-  secretItemIds,
+  listSecretAgendaItemIds,
 } from './papers.store.ts'
 
 const toFileOwner = ({id, unitId, secrecy}: AgendaItemTable) => ({
@@ -36,7 +36,7 @@ const toFileOwner = ({id, unitId, secrecy}: AgendaItemTable) => ({
 async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
   for (const each of [item, ...(await listEarlierCarriedItems(tx.db, item))]) {
-    await sealFiles(tx, keys, toFileOwner(each))
+    await encryptRecordFiles(tx, keys, toFileOwner(each))
     if (!(await hasWithdrawnFileNames(tx.db, each.id))) continue
     await eraseWithdrawnFileNames(tx.db, each.id)
     agendaItems.tell(tx, each, 'paper-names-erased')
@@ -56,9 +56,9 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
   const missing: typeof own = []
   // Skips enclosures that came from answers to the committee's tasks and letters. Those answers may have changed, so
   // their files are copied afresh from the answers themselves.
-  const ofAnswers = (await listAnswerCopies(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
+  const ofAnswers = (await listCopiedAnswerFiles(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
   for (const {id} of await listEarlierCarriedItems(tx.db, item)) {
-    const attachments = currentFiles(await filesOfRecord(tx.db, agendaItemSubject, id))
+    const attachments = listLatestFileVersions(await filesOfRecord(tx.db, agendaItemSubject, id))
     const known = new Set([...own, ...missing].map(fileKey))
     missing.unshift(...attachments.filter((file) => !known.has(fileKey(file)) && !ofAnswers.includes(file.id)))
     if (await hasCarriedAttachments(tx.db, id)) break
@@ -74,7 +74,7 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
  * nobody chose to send them.
  */
 async function copyOfferedFiles(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
-  const offer = item.sourceId !== null && (await findOfferWithFiles(tx.db, item))
+  const offer = item.sourceId !== null && (await findAgendaProposalWithFiles(tx.db, item))
   if (!offer) return
   const files = await filesOfRecord(tx.db, offer.subject, offer.subjectId)
   const offered = files.filter(({storedAt}) => storedAt <= offer.recordedAt)
@@ -99,9 +99,9 @@ export const syncAgendaAttachments =
     await tx.flush()
   }
 
-export const upgradeAttachments: JobRunner = async (deps, {caller, signal}) => {
+export const repairLegacyAgendaAttachments: JobRunner = async (deps, {caller, signal}) => {
   await transact(deps, caller, (tx) => propagateOrderSecrecy(tx, null))
-  for (const {id} of await secretItemIds(deps.db)) {
+  for (const {id} of await listSecretAgendaItemIds(deps.db)) {
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => sealAttachments(tx, deps.keys, await agendaItems.locked(tx, id, null)))
   }
@@ -115,7 +115,7 @@ export const upgradeAttachments: JobRunner = async (deps, {caller, signal}) => {
         if (await carryNotesAndQuestions(tx, earlier.id, id, 'open')) agendaItems.tell(tx, item, 'notes-carried')
     })
   }
-  for (const {id} of await openCommittees(deps.db)) {
+  for (const {id} of await listOpenCommittees(deps.db)) {
     if (signal.aborted) return null
     await transact(deps, caller, (tx) => syncAnswerEnclosures(tx, deps.keys, id))
   }

@@ -30,7 +30,11 @@ export function listWithheldItems(
 }
 
 /** A sentence that names the items withheld from this part of the agenda, or from all of it; null if there are none. */
-export function withheldItemsText(withheld: readonly WithheldAgendaItem[], t: Translate, part?: number): string | null {
+export function formatWithheldItemsNote(
+  withheld: readonly WithheldAgendaItem[],
+  t: Translate,
+  part?: number,
+): string | null {
   const own = withheld.filter((each) => part === undefined || each.part === part)
   return own.length === 0 ? null : t('agenda.withheld', {numbers: own.map(({number}) => number).join(', ')})
 }

@@ -1,5 +1,5 @@
 import {type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
-import {listItemsBarredToOwner} from '../ties.store.ts'
+import {listItemsHiddenFromTaskOwner} from '../ties.store.ts'
 import {listOfficialTaskIds} from './assignment.store.ts'
 import {assignmentHeadRoles, assignmentUnitRoles, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
 
@@ -29,7 +29,7 @@ const closedItemsKey = 'committee.closed-items'
 export const loadAssignmentAccessLists: LoadActorLinks = async (db, actor, day) => {
   const own = actor.officialId === null ? [] : await listOfficialTaskIds(db, {officialId: actor.officialId, day})
   if (own.length === 0 && !hasRole(actor, ...assignmentUnitRoles)) return {}
-  return {[ownTasksKey]: own.map(({id}) => id), [closedItemsKey]: await listItemsBarredToOwner(db, actor)}
+  return {[ownTasksKey]: own.map(({id}) => id), [closedItemsKey]: await listItemsHiddenFromTaskOwner(db, actor)}
 }
 
 /**

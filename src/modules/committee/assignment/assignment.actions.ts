@@ -8,8 +8,8 @@ import type {ResolutionTaskTable} from '../tables.ts'
 import type {AnswerFilesInput, LetterAnswer, TaskAnswer} from './assignment.fields.ts'
 import {findOwnAssignedLetter, findOwnAssignedTask} from './assignment.store.ts'
 import {
-  hasLinkedOwner,
   isLetterClosed,
+  isOwnerKnownUnitOrOfficial,
   isTaskClosed,
   oversightLetterSubject,
   resolutionTaskKey,
@@ -85,7 +85,11 @@ export async function assignTaskToOwners(tx: Tx, task: NewTask, owners: readonly
     const row = rows.find((each) => isSameOwner(each, owner))
     if (!row)
       await resolutionTasks.add(tx, {resolutionId, committeeId, unitId, itemId, what, dueOn, ...owner}, 'task-given')
-    else if (owner.groupName ? row.groupName !== owner.groupName : hasLinkedOwner(owner) && !hasLinkedOwner(row))
+    else if (
+      owner.groupName
+        ? row.groupName !== owner.groupName
+        : isOwnerKnownUnitOrOfficial(owner) && !isOwnerKnownUnitOrOfficial(row)
+    )
       await resolutionTasks.change(tx, await resolutionTasks.locked(tx, row.id, null), owner, 'task-corrected')
   }
 }

@@ -3,7 +3,7 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {wrongScansField} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalTickedValues, problemAt} from '#web/fields'
+import {buildFieldError, optionalTickedValues} from '#web/fields'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
 
 /** The fields for attaching files to an answer and removing files attached by mistake. */
@@ -26,8 +26,8 @@ export type TaskAnswer = VersionedInput<typeof taskAnswerFields>
 
 export function checkTaskAnswer({state, doneOn}: Partial<TaskAnswer>, heldOn: Day, today: Day): Problem[] {
   if (!doneOn || state !== 'done') return []
-  if (doneOn > today) return [problemAt('doneOn', 'resolutions.problem.notYet')]
-  return doneOn < heldOn ? [problemAt('doneOn', 'assignment.problem.beforeMeeting', {day: heldOn})] : []
+  if (doneOn > today) return [buildFieldError('doneOn', 'resolutions.problem.notYet')]
+  return doneOn < heldOn ? [buildFieldError('doneOn', 'assignment.problem.beforeMeeting', {day: heldOn})] : []
 }
 
 export const letterAnswerFields = {
@@ -38,7 +38,7 @@ export const letterAnswerFields = {
 export type LetterAnswer = VersionedInput<typeof letterAnswerFields>
 
 /** The fields of a task with one or more owners, who are entered by name, selected from the agencies, or both. */
-export const sharedTaskFields = {
+export const multiOwnerTaskFields = {
   what: resolutionTaskFields.what,
   who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who', optional: true}),
   agencies: field.custom(
@@ -47,7 +47,7 @@ export const sharedTaskFields = {
   ),
   dueOn: resolutionTaskFields.dueOn,
 }
-export type SharedTask = Omit<Input<typeof sharedTaskFields>, 'agencies'> & {agencies?: readonly string[]}
+export type MultiOwnerTaskInput = Omit<Input<typeof multiOwnerTaskFields>, 'agencies'> & {agencies?: readonly string[]}
 
-export const validateTaskOwners = ({who, agencies = []}: Partial<SharedTask>): Problem[] =>
-  who === null && agencies.length === 0 ? [problemAt('who', 'form.required')] : []
+export const validateTaskOwners = ({who, agencies = []}: Partial<MultiOwnerTaskInput>): Problem[] =>
+  who === null && agencies.length === 0 ? [buildFieldError('who', 'form.required')] : []

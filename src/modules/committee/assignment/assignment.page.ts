@@ -6,7 +6,7 @@ import {lineMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {type Crumb, fact, type PageReader, pageHead, withQuery} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
-import {addresseeName, signerCaveat} from '../oversight/letter.page.ts'
+import {addresseeName, formatHandwrittenChangesNote} from '../oversight/letter.page.ts'
 import {type LetterDocument, letterPrintPath} from '../oversight/letter.ts'
 import {projectPath} from '../oversight/oversight.ts'
 import {resolutionTaskPath, resolutionTasksPath} from '../register/register.ts'
@@ -16,8 +16,8 @@ import {
   assignedLetterPath,
   assignedTaskPath,
   assignmentsPath,
-  hasLinkedOwner,
   isLetterClosed,
+  isOwnerKnownUnitOrOfficial,
   isTaskClosed,
 } from './assignment.ts'
 
@@ -104,7 +104,10 @@ export function assignedTaskPage(
     secrecy: task.secrecy === 'open' ? null : {tone: 'attention', label: t(`agenda.secrecy.${task.secrecy}`)},
     action: isOwner && !isTaskClosed(task) ? answer : reached && isOpen ? record : null,
     menu: reached ? [correction] : [],
-    reach: reached && isOpen ? buildReminderNotice(reached, hasLinkedOwner(task), path, task.dueOn, [letter], t) : null,
+    reach:
+      reached && isOpen
+        ? buildReminderNotice(reached, isOwnerKnownUnitOrOfficial(task), path, task.dueOn, [letter], t)
+        : null,
     request: {heading: t('assignment.what'), text: task.what, caveat: null, print: null},
     resolution,
     answer: outcome && {
@@ -158,7 +161,7 @@ export function assignedLetterPage(
     request: {
       heading: t('oversight.field.text'),
       text: letter.text,
-      caveat: signerCaveat(letter, t),
+      caveat: formatHandwrittenChangesNote(letter, t),
       print: letter.document ? letterPrintPath(letter) : null,
     },
     resolution: null,

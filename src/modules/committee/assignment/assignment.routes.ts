@@ -38,7 +38,7 @@ import {
   findVisibleOversightLetter,
   listOwnAssignedLetters,
   listOwnAssignedTasks,
-  resolutionText,
+  loadResolutionText,
 } from './assignment.store.ts'
 import {
   assignedLetterPath,
@@ -88,7 +88,7 @@ async function loadVisibleResolution({db}: Deps, task: AssignedTask, readsRecord
   const isGeneral =
     item.secrecy === 'open' && !hasConfidentialSource(item) && (await listAgendaItemParties(db, [item.id])).length === 0
   if (!readsRecord && !isGeneral) return null
-  return {title: item.title, text: formatResolutionText(await resolutionText(db, task.resolutionId), t)}
+  return {title: item.title, text: formatResolutionText(await loadResolutionText(db, task.resolutionId), t)}
 }
 
 /**

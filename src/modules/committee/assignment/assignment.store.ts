@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, canSome, type Reader, type RecordKind, type SqlCondition, visible} from '#core'
-import {isOutOfService} from '#modules/personnel'
+import {outOfServiceCondition} from '#modules/personnel'
 import {draftLetterNumber} from '../oversight/letter.ts'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {assignedLetterPath, assignedTaskPath, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
@@ -10,7 +10,7 @@ export const listOfficialTaskIds = cachedQuery((db: Reader, {officialId, day}: {
     .selectFrom('resolutionTask')
     .select('id')
     .where('ownerOfficialId', '=', officialId)
-    .where(({not}) => not(isOutOfService(officialId, day))),
+    .where(({not}) => not(outOfServiceCondition(officialId, day))),
 )
 
 const allTasks = (db: Reader) =>
@@ -181,5 +181,5 @@ export const assignmentRecords: Record<string, RecordKind> = {
   },
 }
 
-export const resolutionText = (db: Reader, id: string) =>
+export const loadResolutionText = (db: Reader, id: string) =>
   db.selectFrom('resolution').select(['text', 'carried', 'instead']).where('id', '=', id).executeTakeFirstOrThrow()

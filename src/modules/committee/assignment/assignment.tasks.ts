@@ -48,7 +48,7 @@ const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn,
  * letters whose answer is overdue, because the addressee may have no account in which to be reminded. Overdue
  * resolution tasks are reported to the secretary by another task source.
  */
-export const assignmentTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const loadAssignmentReminders: ReadTasks = async ({db, clock}, {ability}) => {
   const [tasks, letters, awaited] = await Promise.all([
     canSome(ability, 'answer', resolutionTaskSubject) ? listOwnOpenTasks(db, ability) : [],
     canSome(ability, 'answer', oversightLetterSubject) ? listOwnUnansweredLetters(db, ability) : [],

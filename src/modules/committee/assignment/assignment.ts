@@ -17,7 +17,7 @@ export const assignmentUnitRoles = [...assignmentHeadRoles, 'auditee-contact'] a
 
 export type TaskOwnerIds = Pick<ResolutionTaskTable, 'ownerUnitId' | 'ownerOfficialId'>
 
-export const hasLinkedOwner = ({ownerUnitId, ownerOfficialId}: TaskOwnerIds): boolean =>
+export const isOwnerKnownUnitOrOfficial = ({ownerUnitId, ownerOfficialId}: TaskOwnerIds): boolean =>
   ownerUnitId !== null || ownerOfficialId !== null
 
 /** Whether the secretary has recorded the task's completion, after which the owner cannot change the answer. */

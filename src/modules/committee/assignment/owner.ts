@@ -2,14 +2,14 @@
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import {
+  buildUnitVocabularies,
   findOfficialsByName,
   loadUnitDirectoryOnDate,
   provinceOfUnit,
   toImportUnits,
-  unitVocabularies,
 } from '#modules/personnel'
-import {problemAt} from '#web/fields'
-import {hasLinkedOwner, listTaskOwnerNames, type TaskOwnerIds} from './assignment.ts'
+import {buildFieldError} from '#web/fields'
+import {isOwnerKnownUnitOrOfficial, listTaskOwnerNames, type TaskOwnerIds} from './assignment.ts'
 
 /** Lists the open units in the same province as `unitId`, except the province itself. */
 export async function listOpenProvinceUnits(db: Reader, unitId: string) {
@@ -36,7 +36,7 @@ type FindOwner = (who: string) => Promise<ResolvedOwner>
 export async function createTaskOwnerResolver(db: Reader, unitId: string): Promise<FindOwner> {
   const provinceId = await provinceOfUnit(db, unitId)
   const units = [...(await loadUnitDirectoryOnDate(db)).values()].filter((unit) => unit.provinceId === provinceId)
-  const {unit} = unitVocabularies(toImportUnits(units, (id) => id !== provinceId))
+  const {unit} = buildUnitVocabularies(toImportUnits(units, (id) => id !== provinceId))
   return async (who) => {
     const nobody = {who, ownerUnitId: null, ownerOfficialId: null}
     const ownerUnitId = unit.read(who, null)
@@ -46,7 +46,7 @@ export async function createTaskOwnerResolver(db: Reader, unitId: string): Promi
     if (!official) return {owner: nobody, problems: []}
     if (!other) return {owner: {...nobody, who: official.name, ownerOfficialId: official.id}, problems: []}
     const posts = namesakes.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
-    return {owner: nobody, problems: [problemAt('who', 'agenda.problem.severalCalled', {name: who, posts})]}
+    return {owner: nobody, problems: [buildFieldError('who', 'agenda.problem.severalCalled', {name: who, posts})]}
   }
 }
 
@@ -61,7 +61,7 @@ const unitKindsByGroup = new Map([
 ])
 
 /** Maps each group phrase, such as ทุกอำเภอ ('all districts'), to the addressee line of a letter to that group. */
-export const groupAddressees = new Map([
+export const letterAddresseeByUnitGroup = new Map([
   ['ทุกส่วนราชการ', 'หัวหน้าส่วนราชการทุกส่วนราชการ'],
   ['ทุกอำเภอ', 'นายอำเภอทุกอำเภอ'],
   ['ทุกหน่วยงาน', 'หัวหน้าส่วนราชการทุกส่วนราชการ และนายอำเภอทุกอำเภอ'],
@@ -70,7 +70,7 @@ export const groupAddressees = new Map([
 export type TaskOwner = TaskOwnerIds & {who: string; groupName: string | null}
 
 export const isSameOwner = (one: TaskOwner, other: TaskOwner): boolean =>
-  hasLinkedOwner(one) && hasLinkedOwner(other)
+  isOwnerKnownUnitOrOfficial(one) && isOwnerKnownUnitOrOfficial(other)
     ? one.ownerUnitId === other.ownerUnitId && one.ownerOfficialId === other.ownerOfficialId
     : one.who === other.who
 
@@ -90,7 +90,7 @@ export async function createTaskOwnersResolver(
   const findOwner = await createTaskOwnerResolver(db, unitId)
   const units = await listOpenProvinceUnits(db, unitId)
   const known = current
-    .filter(hasLinkedOwner)
+    .filter(isOwnerKnownUnitOrOfficial)
     .map(({who, groupName, ownerUnitId, ownerOfficialId}) => ({who, groupName, ownerUnitId, ownerOfficialId}))
   const ofUnits = (some: typeof units, groupName: string | null): TaskOwner[] =>
     some.map(({id, label}) => ({who: label, groupName, ownerUnitId: id, ownerOfficialId: null}))
@@ -115,17 +115,19 @@ export async function createTaskOwnersResolver(
     const first = names.find((name) => who.startsWith(`${name}, `))
     if (first) return [await named(first), ...(await listed(who.slice(first.length + 2)))]
     const whole = await named(who)
-    if (whole.owners.some(hasLinkedOwner)) return [whole]
+    if (whole.owners.some(isOwnerKnownUnitOrOfficial)) return [whole]
     const parts: FoundOwners[] = []
     for (const name of who.split(/[,;]| และ|และ(?=ทุก)/)) if (name.trim()) parts.push(await named(name.trim()))
-    return parts.some(({owners, problems}) => owners.some(hasLinkedOwner) || problems.length > 0) ? parts : [whole]
+    return parts.some(({owners, problems}) => owners.some(isOwnerKnownUnitOrOfficial) || problems.length > 0)
+      ? parts
+      : [whole]
   }
 
   return async (who, agencies = []) => {
     const found = who === null ? [] : await listed(who)
     const problems = found.flatMap((each) => each.problems)
     const ticked = units.filter(({id}) => agencies.includes(id))
-    if (ticked.length < new Set(agencies).size) problems.push(problemAt('agencies', 'form.choiceUnknown'))
+    if (ticked.length < new Set(agencies).size) problems.push(buildFieldError('agencies', 'form.choiceUnknown'))
     const all = [...found.flatMap((each) => each.owners), ...ofUnits(ticked, null)]
     // An owner may be named twice, for example by name and through the group 'all districts'. The owner is then stored
     // as a member of the largest such group. If the owner is removed later, that group is known to be incomplete and
@@ -137,7 +139,7 @@ export async function createTaskOwnersResolver(
 }
 
 /** Builds the widgets for a task's owners: suggestions of groups and units for `who`, and checkboxes for `agencies`. */
-export async function taskOwnerWidgets(db: Reader, unitId: string) {
+export async function buildTaskOwnerWidgets(db: Reader, unitId: string) {
   const units = await listOpenProvinceUnits(db, unitId)
   const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
   return {

@@ -42,14 +42,14 @@ export function resolveActingMember(acting: ActingMembers | null, memberId: stri
   return member
 }
 
-export const actingMemberField = field.omissible(field.reference({label: 'memberActs.member'}))
-export const paperDayField = field.omissible(field.actDay({label: 'memberActs.paperDay'}))
+export const onBehalfOfMemberField = field.asRemovableField(field.reference({label: 'memberActs.member'}))
+export const paperSubmissionDateField = field.asRemovableField(field.actDay({label: 'memberActs.paperDay'}))
 
 /** Builds the field in which the secretary chooses a member, for a form's `adapt`. Returns null for other users. */
-export const actingMemberChoice = ({members, isSecretary}: ActingMembers) =>
+export const buildOnBehalfOfMemberField = ({members, isSecretary}: ActingMembers) =>
   isSecretary
     ? field.custom(
-        {...actingMemberField.widget, options: members.map(({id, name}) => ({value: id, label: name}))},
+        {...onBehalfOfMemberField.widget, options: members.map(({id, name}) => ({value: id, label: name}))},
         choice(pluckIds(members)),
       )
     : null

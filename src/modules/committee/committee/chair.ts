@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {buildOfficeAuthority} from '#services/approvals'
+import {buildSigningPolicyForOffices} from '#services/approvals'
 import type {RecordingContext, SigningPolicy} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listCommitteeMembersOn} from './member.store.ts'
@@ -8,7 +8,11 @@ import {listCommitteeMembersOn} from './member.store.ts'
  * Defines who may have chaired a meeting: any member, the governor or a deputy governor. Members elect one of their
  * number if the chair is absent, and a governor often sends a deputy.
  */
-export const chairPower = (typing: RecordingContext, committeeIds: string[], unitId: string | null): SigningPolicy => ({
+export const buildChairSigningPolicy = (
+  typing: RecordingContext,
+  committeeIds: string[],
+  unitId: string | null,
+): SigningPolicy => ({
   async holders(day) {
     const {db, clock} = typing
     const seats = await listCommitteeMembersOn(db, committeeIds, day)
@@ -18,7 +22,7 @@ export const chairPower = (typing: RecordingContext, committeeIds: string[], uni
     const members = seats
       .flatMap((seat) => (seat.counted ? [seat, seat.standIn ?? []].flat() : []))
       .map(({name, accountId, officialId}) => ({id: accountId ?? officialId, name: name ?? '', accountId, officialId}))
-    const executives = buildOfficeAuthority(typing, {
+    const executives = buildSigningPolicyForOffices(typing, {
       offices: ['governor', 'deputy-governor'],
       unitId,
       matter: 'meeting-held',

@@ -14,7 +14,7 @@ type Seat = {capacity: string; least: number; most: number | null}
  * The requirements for a type of committee during a period. `certainty` is `office` if they come from the letter that
  * established the committee.
  */
-export type CommitteeKindVersion = {
+export type CommitteeRequirements = {
   from: Day
   to: Day | null
   seats: Seat[]
@@ -30,7 +30,7 @@ export type CommitteeKindVersion = {
   citation: {instrument: string | null; facts: string[]; certainty: string}
 }
 
-type Kind = {kind: string; name: Record<Lang, string>; versions: CommitteeKindVersion[]}
+type Kind = {kind: string; name: Record<Lang, string>; versions: CommitteeRequirements[]}
 
 const kinds: readonly Kind[] = table
 
@@ -43,7 +43,7 @@ export const committeeKindName = (kind: string, lang: Lang): string =>
  * Returns the requirements for a type of committee on a date. A date before the first version gets that version.
  * @throws Error for an unknown type
  */
-export function committeeRequirementsOn(kind: string, day: Day): CommitteeKindVersion {
+export function committeeRequirementsOn(kind: string, day: Day): CommitteeRequirements {
   const versions = kinds.find((each) => each.kind === kind)?.versions ?? []
   const found = versions.findLast(({from}) => from <= day) ?? versions[0]
   if (!found) throw new Error(`no such kind of committee: ${kind}`)

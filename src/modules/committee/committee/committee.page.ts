@@ -1,6 +1,6 @@
 import {can, canSome} from '#core'
 import {readJson} from '#lib'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, fact, formModel, type PageReader, type Panel, pageHead, withQuery} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
@@ -8,7 +8,7 @@ import type {CommitteeFilter} from './committee.store.ts'
 import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
 import {committeeKindName, committeeKinds} from './committee-kind.ts'
 import type {SeatWithHolder} from './member.store.ts'
-import {deriveSeating, isSeatOccupiedOn} from './member.ts'
+import {deriveSeatAppointmentType, isSeatOccupiedOn} from './member.ts'
 import {type CommitteeDetails, countVacantSeats} from './read-committee.ts'
 import type {SeatCount, SeatWarning} from './seat-status.ts'
 
@@ -95,7 +95,7 @@ export function committeePage(
       ),
     },
     panels: isNow ? panels : [],
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -159,7 +159,7 @@ function buildMemberRow(
       ...(seat.localExecutive === 1 ? [t('committee.isExecutive')] : []),
       ...(seat.letter ? [seat.letter] : []),
     ],
-    isByPost: deriveSeating(seat).way === 'post',
+    isByPost: deriveSeatAppointmentType(seat).way === 'post',
     fromDay: seat.fromDay,
     toDay: seat.toDay,
     heldOver: isOver ? {tone: 'attention', label: t('committee.heldOver')} : null,

@@ -1,6 +1,6 @@
 // Loads the data about committees that the compliance rules check, for many committees at once.
 import {can} from '#core'
-import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds, readJson} from '#lib'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
@@ -9,9 +9,15 @@ import {isCommitteeOpenOn} from './committee.ts'
 import {listCommitteeSeats} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
 import {filterCivilServantIds} from './member-record.store.ts'
-import {committeeResolvingForm} from './resolving-forms.ts'
-import {countConsecutiveTerms, findLastEndedTerm, listSeatVacancies, loadTermRules, termYears} from './seat-status.ts'
-import {successionOccurrences} from './successions.ts'
+import {findFormToFixCommitteeBreach} from './resolving-forms.ts'
+import {
+  calculateTermYears,
+  countConsecutiveTerms,
+  findLastEndedTerm,
+  listSeatVacancies,
+  loadTermRules,
+} from './seat-status.ts'
+import {listVacanciesAndRenewalsToCheck} from './successions.ts'
 
 /** The committee types that the compliance rules distinguish. Types without their own law count as `other`. */
 const evaluatedKinds = ['ocsc-subcommittee', 'good-governance', 'ethics', 'audit', 'fact-finding', 'other'] as const
@@ -25,7 +31,7 @@ const committeeSubject: Subject = {
   name: 'committee',
   label: {th: 'คณะกรรมการ', en: 'committee'},
   facts: {
-    ...occurrenceFacts,
+    ...recurringDutyDateFields,
     kind: {
       type: 'text',
       values: evaluatedKinds,
@@ -149,7 +155,7 @@ export function buildCommitteeFacts(
       ? {officialMinistriesRepeated: ministries.length - new Set(ministries).size}
       : {}),
     secretaries: as('secretary').length,
-    longestTermYears: maxOrZero(sitting.map(termYears)),
+    longestTermYears: maxOrZero(sitting.map(calculateTermYears)),
     mostConsecutiveExpertTerms: maxOrZero(experts.map((seat) => countConsecutiveTerms(seat, seats))),
     ...(experts.every(({otherCommittees}) => otherCommittees !== null)
       ? {mostCommitteesOfAnExpert: maxOrZero(experts.map(({otherCommittees}) => 1 + (otherCommittees ?? 0)))}
@@ -211,7 +217,11 @@ export const committeeRuleSubject: RuleSubject = {
         unitId: row.unitId,
         facts: buildCommitteeFacts(row, own, civilServants, lastDay),
         occurrences: {
-          ...successionOccurrences(row.kind === 'ocsc-subcommittee' ? own : [], {day: lastDay, closedOn, law}),
+          ...listVacanciesAndRenewalsToCheck(row.kind === 'ocsc-subcommittee' ? own : [], {
+            day: lastDay,
+            closedOn,
+            law,
+          }),
           ...(closedOn !== null && lapsedComposition),
         },
       }
@@ -219,6 +229,6 @@ export const committeeRuleSubject: RuleSubject = {
   },
   // A change to an official triggers a new check, because a seat ends when its holder leaves.
   touchedBy: {hears: ['Official'], ids: async (db) => pluckIds(await allCommittees(db))},
-  mend: committeeResolvingForm,
+  mend: findFormToFixCommitteeBreach,
   mayMend: (ability, record) => can(ability, 'edit', 'Committee', record),
 }

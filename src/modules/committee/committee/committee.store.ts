@@ -48,7 +48,7 @@ export async function editableCommittees(db: Reader, ability: Ability): Promise<
 }
 
 /** Lists all open committees without a permission check, for compliance checks and the nightly job. */
-export const openCommittees = (db: Reader): Promise<CommitteeTable[]> =>
+export const listOpenCommittees = (db: Reader): Promise<CommitteeTable[]> =>
   db.selectFrom('committee').selectAll().where('closedOn', 'is', null).orderBy('id').execute()
 
 /** Lists all committees, including closed ones, which a check of a past date needs. */

@@ -1,4 +1,4 @@
-import {countTask, type ReadTasks, type TaskItem} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks, type TaskItem} from '#services/tasks'
 import {editableCommittees} from './committee.store.ts'
 import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
 import {listCommitteeWarnings} from './read-committee.ts'
@@ -18,7 +18,7 @@ export const committeeTasks: ReadTasks = async (deps, {ability}) => {
     }
     return {about: {key: 'committee.tileTerm', values: {name, day: warning.on}}, form: committeePath(id), ...timing}
   })
-  return countTask('committee.tile', warnings.length, committeesPath, {
+  return buildSummaryTask('committee.tile', warnings.length, committeesPath, {
     about: {key: 'committee.tileAbout'},
     tone: toneOf(dueOn),
     dueOn,

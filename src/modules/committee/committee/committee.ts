@@ -7,7 +7,7 @@ import type {CommitteeTable} from '../tables.ts'
  * The name of the nightly job that updates members' access, because terms begin and positions change holders without
  * any edit to the committee.
  */
-export const syncSeatAccessJob = 'committee.follow-seats'
+export const memberAccessSyncJobName = 'committee.follow-seats'
 
 export const committeesPath = '/committees'
 export const committeePath = (id: string): string => `${committeesPath}/${id}`
@@ -25,11 +25,11 @@ export const committeeCrumbs = ({id, name}: CommitteeTable, t: Translate) => [
  * Prepares a committee's name for appending to a Thai word. An abbreviation gets a leading space (ประธาน
  * อ.ก.พ.จังหวัด), and a full name does not (ประธานคณะกรรมการ).
  */
-export const spaceBeforeAbbreviation = (name: string): string => (/^[ก-ฮ]\./.test(name) ? ` ${name}` : name)
+export const prependSpaceIfAbbreviated = (name: string): string => (/^[ก-ฮ]\./.test(name) ? ` ${name}` : name)
 
 /** Returns the name of a committee's secretariat, which is printed at the foot of its letters. */
 export const formatSecretariatName = (committeeName: string): string =>
-  `ฝ่ายเลขานุการ${spaceBeforeAbbreviation(committeeName)}`
+  `ฝ่ายเลขานุการ${prependSpaceIfAbbreviated(committeeName)}`
 
 /** Whether a committee has not been closed by `day`. `closedOn` is the first day on which it no longer exists. */
 export const isCommitteeOpenOn = ({closedOn}: Pick<CommitteeTable, 'closedOn'>, day: Day): boolean =>

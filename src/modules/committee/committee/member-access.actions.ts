@@ -5,10 +5,10 @@ import {type RecordedEvent, type Tx, transact} from '#core'
 import {endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
-import {openCommittees} from './committee.store.ts'
-import {isCommitteeOpenOn, syncSeatAccessJob} from './committee.ts'
+import {listOpenCommittees} from './committee.store.ts'
+import {isCommitteeOpenOn, memberAccessSyncJobName} from './committee.ts'
 import {listCommitteeMembersOn, listCommitteeSeats} from './member.store.ts'
-import {deriveSeating} from './member.ts'
+import {deriveSeatAppointmentType} from './member.ts'
 import {
   committeeMembers,
   filterOpenAccountIds,
@@ -45,7 +45,7 @@ export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Pr
     const grantId = grants.get(accountId ?? '') ?? null
     // For a member from outside the personnel register, the account was entered by hand, so it is never overwritten
     // here.
-    const isNamed = deriveSeating(seat).way === 'person'
+    const isNamed = deriveSeatAppointmentType(seat).way === 'person'
     if (grantId === seat.grantId) continue
     await setSeatAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
     moved.push(seat.name)
@@ -72,7 +72,7 @@ async function loadMemberAccounts(tx: Tx, committee: CommitteeTable): Promise<Ma
 }
 
 export const syncAllSeatAccess: JobRunner = async (deps, {caller, signal}) => {
-  const committees = await openCommittees(deps.db)
+  const committees = await listOpenCommittees(deps.db)
   let changed = 0
   for (const committee of committees) {
     if (signal.aborted) return null
@@ -94,5 +94,5 @@ export const syncAllSeatAccess: JobRunner = async (deps, {caller, signal}) => {
 export async function scheduleSeatAccessSync(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const seated = new Set((await listOfficialsWithSeatAccess(tx.db)).map(({officialId}) => officialId))
   if (events.some(({subjectId}) => seated.has(subjectId)))
-    await scheduleJob(tx.db, {kind: syncSeatAccessJob, slot: syncSeatAccessJob})
+    await scheduleJob(tx.db, {kind: memberAccessSyncJobName, slot: memberAccessSyncJobName})
 }

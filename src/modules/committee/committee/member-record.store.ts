@@ -5,9 +5,9 @@ import {type Ability, columnMatchesSearch, type Reader, readInBatches, visible, 
 import {leftService, matchesCurrentOfficialText} from '#modules/personnel'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {officeCapacities} from './member.ts'
+import {capacitiesEndingOnLeavingOffice} from './member.ts'
 
 export const committeeMembers = withEvents('committeeMember', {
   subject: 'Committee',
@@ -82,7 +82,7 @@ const selectSeatCandidates = (db: Reader, ability: Ability) =>
 /** Officials in service who may be given a seat, found by part of their name. */
 export const searchSeatCandidates = (db: Reader, ability: Ability, text: string, limit: number) =>
   selectSeatCandidates(db, ability)
-    .where(matchesCurrentOfficialText(searchText(text)))
+    .where(matchesCurrentOfficialText(buildNormalisedSearchText(text)))
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .limit(sql.lit(limit))
@@ -160,7 +160,7 @@ export const listSeatsToHandOver = (db: Reader, holder: ResponsibilityHolder, da
     .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')
     .where('seat.positionId', 'is', null)
     .where('seat.office', 'is', null)
-    .where('seat.capacity', 'in', officeCapacities)
+    .where('seat.capacity', 'in', capacitiesEndingOnLeavingOffice)
     .where((is) =>
       is('seat.endedOn', 'is', null).or(is('seat.endedOn', '>', day).and('seat.endedOn', '>', is.ref('seat.fromDay'))),
     )

@@ -11,7 +11,7 @@ import {lockEditableCommittee} from './committee.actions.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
 import type {MemberChange, MemberEnd, NewMember, TermRenewal} from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
-import {findExOfficioOffice, isSeatOccupiedOn, type Seating} from './member.ts'
+import {findExOfficioOffice, isSeatOccupiedOn, type SeatAppointmentType} from './member.ts'
 import {syncCommitteeAccess} from './member-access.actions.ts'
 import {
   committeeMembers,
@@ -19,7 +19,7 @@ import {
   findFirstAttendedMeeting,
   findSeatCandidate,
 } from './member-record.store.ts'
-import {termEnd} from './seat-status.ts'
+import {calculateTermEndDate} from './seat-status.ts'
 
 type SeatHolder = Pick<CommitteeMemberTable, 'officialId' | 'positionId' | 'office' | 'name' | 'post' | 'accountId'> & {
   ministry: string | null
@@ -39,7 +39,7 @@ const emptyHolder: SeatHolder = {
  * Resolves the form's input to the official, position or external person that fills the seat.
  * @throws Refusal invalid at the field that identifies the holder
  */
-async function resolveSeatHolder(tx: Tx, {way}: Seating, input: NewMember): Promise<SeatHolder> {
+async function resolveSeatHolder(tx: Tx, {way}: SeatAppointmentType, input: NewMember): Promise<SeatHolder> {
   if (way === 'official') return resolveOfficial(tx, 'officialId', input.officialId)
   if (way === 'person') return {...emptyHolder, ...(await resolveExternalMember(tx, input))}
   const office = findExOfficioOffice(input.positionId)
@@ -84,7 +84,12 @@ const isSameHolder = (seat: CommitteeMemberTable, who: SeatHolder): boolean =>
  * and anyone else the full term set by law.
  * @throws Refusal invalid: the person is unknown or already a member, or the seat is occupied
  */
-export async function appointCommitteeMember(tx: Tx, id: string, seating: Seating, input: NewMember): Promise<void> {
+export async function appointCommitteeMember(
+  tx: Tx,
+  id: string,
+  seating: SeatAppointmentType,
+  input: NewMember,
+): Promise<void> {
   const committee = await lockEditableCommittee(tx, id)
   const who = await resolveSeatHolder(tx, seating, input)
   const {fromDay} = input
@@ -124,13 +129,13 @@ export async function appointCommitteeMember(tx: Tx, id: string, seating: Seatin
  */
 function defaultTermEnd(
   {kind}: CommitteeTable,
-  {way, capacity}: Seating,
+  {way, capacity}: SeatAppointmentType,
   before: CommitteeMemberTable | undefined,
   from: Day,
 ) {
   const {termYears} = committeeRequirementsOn(kind, from)
   if (way === 'post' || termYears === null || ['chair', 'vice-chair', 'secretary'].includes(capacity)) return null
-  return before?.toDay && before.toDay >= from ? before.toDay : termEnd(from, termYears)
+  return before?.toDay && before.toDay >= from ? before.toDay : calculateTermEndDate(from, termYears)
 }
 
 /** Ends the predecessor's membership on the successor's start date, unless it ended earlier. */
@@ -175,7 +180,7 @@ export async function changeMember(
   tx: Tx,
   id: string,
   seatId: string,
-  seating: Seating,
+  seating: SeatAppointmentType,
   input: MemberChange,
 ): Promise<void> {
   const committee = await lockEditableCommittee(tx, id)
@@ -203,7 +208,7 @@ export async function renewMember(tx: Tx, id: string, seatId: string, input: Ter
   const {fromDay, letter} = input
   if (fromDay <= seat.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const {termYears} = committeeRequirementsOn(committee.kind, fromDay)
-  const toDay = input.toDay ?? (termYears === null ? null : termEnd(fromDay, termYears))
+  const toDay = input.toDay ?? (termYears === null ? null : calculateTermEndDate(fromDay, termYears))
   await endPredecessor(tx, seat, fromDay)
   const row = {...seat, grantId: null, replacesId: seat.id, letter, fromDay, toDay}
   await committeeMembers.add(tx, row, 'renewed', {unitId: committee.unitId})

@@ -2,30 +2,30 @@
 // committee.
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {choices, problemAt} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema} from '#web/fields'
 import {committeeLetterField, committeeReasonField} from './committee.actions.ts'
-import type {CommitteeKindVersion} from './committee-kind.ts'
-import type {Seating} from './member.ts'
+import type {CommitteeRequirements} from './committee-kind.ts'
+import type {SeatAppointmentType} from './member.ts'
 
-const {omissible} = field
+const {asRemovableField} = field
 
 const expertise = (values: readonly string[]) =>
-  field.parsedBy(
+  field.withSchema(
     field.checkboxes(values, 'committee.field', {label: 'committee.fields', help: 'committee.fieldsHelp'}),
-    choices(values).refine((chosen) => chosen.length > 0, 'form.required'),
+    multipleChoiceSchema(values).refine((chosen) => chosen.length > 0, 'form.required'),
   )
 
 const detailFields = {
-  name: omissible(field.text(255, {label: 'committee.personName'})),
+  name: asRemovableField(field.text(255, {label: 'committee.personName'})),
   post: field.text(255, {label: 'committee.post', help: 'committee.postHelp', optional: true}),
-  inspector: omissible(field.checkbox({label: 'committee.inspector', optional: true})),
+  inspector: asRemovableField(field.checkbox({label: 'committee.inspector', optional: true})),
   accountName: field.text(40, {label: 'committee.accountName', help: 'committee.accountNameHelp', optional: true}),
-  fields: omissible(expertise([])),
-  otherCommittees: omissible(
+  fields: asRemovableField(expertise([])),
+  otherCommittees: asRemovableField(
     field.integer(0, 99, {label: 'committee.otherCommittees', help: 'committee.otherCommitteesHelp'}),
   ),
   ministry: field.text(255, {label: 'committee.ministry', help: 'committee.ministryHelp', optional: true}),
-  localExecutive: omissible(
+  localExecutive: asRemovableField(
     field.radios(['yes', 'no'], 'layout', {label: 'committee.localExecutive', help: 'committee.localExecutiveHelp'}),
   ),
 }
@@ -34,7 +34,7 @@ const detailFields = {
  * Adapts the detail fields to a seat, hiding those that do not apply. An official's ministry is optional, because the
  * personnel register supplies it.
  */
-export function adaptMemberDetailFields({way, capacity}: Seating, {expertFields}: CommitteeKindVersion) {
+export function adaptMemberDetailFields({way, capacity}: SeatAppointmentType, {expertFields}: CommitteeRequirements) {
   const isExpert = capacity === 'expert' && expertFields.length > 0
   const ministry = way === 'person' ? field.text(255, {label: 'committee.ministry'}) : detailFields.ministry
   return {
@@ -50,11 +50,11 @@ const toDay = field.date({label: 'committee.toDay', help: 'committee.toDayHelp',
 const termFields = {letter: committeeLetterField, fromDay: field.date({label: 'committee.fromDay'}), toDay}
 
 export const validateMemberTerm = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
-  fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'committee.problem.endsBeforeItBegins')] : []
+  fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'committee.problem.endsBeforeItBegins')] : []
 
 export const newMemberFields = {
-  officialId: omissible(field.reference({label: 'committee.officialId'})),
-  positionId: omissible(field.reference({label: 'committee.positionId'})),
+  officialId: asRemovableField(field.reference({label: 'committee.officialId'})),
+  positionId: asRemovableField(field.reference({label: 'committee.positionId'})),
   ...detailFields,
   replacesId: field.reference({label: 'committee.replacesId', help: 'committee.replacesHelp', optional: true}),
   ...termFields,

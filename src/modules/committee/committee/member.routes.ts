@@ -1,6 +1,6 @@
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {invalidField, once, readJson} from '#lib'
-import {loadUnitDirectoryOnDate, officeHolders, searchPermittedPositions} from '#modules/personnel'
+import {listOfficeHoldersFromRegister, loadUnitDirectoryOnDate, searchPermittedPositions} from '#modules/personnel'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {type Day, fullName} from '#thai'
 import {
@@ -15,11 +15,11 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {maxImportedMembers, memberImportTableForm} from '../from-paper/member-import.actions.ts'
+import {buildMemberImportFormat, maxImportedMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {loadEditableCommittee, trimQueryParam} from './committee.routes.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
-import {type CommitteeKindVersion, committeeRequirementsOn} from './committee-kind.ts'
+import {type CommitteeRequirements, committeeRequirementsOn} from './committee-kind.ts'
 import {
   appointCommitteeMember,
   changeMember,
@@ -38,7 +38,13 @@ import {
   validateMemberTerm,
 } from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
-import {deriveSeating, exOfficioOffices, memberSources, parseSeating, type Seating} from './member.ts'
+import {
+  deriveSeatAppointmentType,
+  exOfficioOffices,
+  memberSources,
+  parseSeatAppointmentType,
+  type SeatAppointmentType,
+} from './member.ts'
 import {
   findMemberUsername,
   findSeatCandidate,
@@ -53,7 +59,7 @@ import {
  */
 type AppointmentState = {
   committee: CommitteeTable
-  kind: CommitteeKindVersion
+  kind: CommitteeRequirements
   capacity: unknown
   q: string
   replacesId: string
@@ -89,7 +95,11 @@ function seatingPage({committee, kind: {seats}, capacity, replacesId}: Appointme
 }
 
 /** Builds the lead text, hidden inputs and search box of the form's second step. */
-function secondStepHeader({committee, q, replacesId}: AppointmentState, {way, capacity}: Seating, t: Translate) {
+function secondStepHeader(
+  {committee, q, replacesId}: AppointmentState,
+  {way, capacity}: SeatAppointmentType,
+  t: Translate,
+) {
   const seating = [
     {name: 'way', value: way},
     {name: 'capacity', value: capacity},
@@ -125,8 +135,10 @@ type SearchContext = {ability: Ability; today: Day; t: Translate}
  * position register, its holder is offered by name instead.
  */
 async function searchPositionOptions(db: Reader, {ability, today, t}: SearchContext, unitId: string, q: string) {
-  const holders = async (office: Parameters<typeof officeHolders>[1]['office'], id = unitId) =>
-    (await officeHolders(db, {office, unitId: id, from: today, to: today})).filter(({mandate}) => mandate === null)
+  const holders = async (office: Parameters<typeof listOfficeHoldersFromRegister>[1]['office'], id = unitId) =>
+    (await listOfficeHoldersFromRegister(db, {office, unitId: id, from: today, to: today})).filter(
+      ({mandate}) => mandate === null,
+    )
   const options: Option[] = []
   const inOffice = new Set<string>()
   for (const {office, name} of exOfficioOffices) {
@@ -204,7 +216,7 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     fields: {file: tableUploadField('committee.import.file', maxImportedMembers)},
     view: 'table-upload',
     lead({committee}) {
-      const {columns} = memberImportTableForm(committeeRequirementsOn(committee.kind, deps.clock.today()))
+      const {columns} = buildMemberImportFormat(committeeRequirementsOn(committee.kind, deps.clock.today()))
       return {columns: columns.map(({heading}) => heading).join(', ')}
     },
     ...buildImportFormOptions(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({
@@ -216,7 +228,7 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     await sendExampleWorkbook(
       ctx,
       'committee.import.file',
-      memberImportTableForm(committeeRequirementsOn(kind, deps.clock.today())).columns,
+      buildMemberImportFormat(committeeRequirementsOn(kind, deps.clock.today())).columns,
     )
   })
   seatRoutes(router, deps)
@@ -241,18 +253,19 @@ function seatRoutes(router: Routes, deps: Deps): void {
     ...ofSeat('memberChange', 'change'),
     fields: memberChangeFields,
     adapt: ({kind, entry: seat}) =>
-      adaptMemberDetailFields(deriveSeating(seat), committeeRequirementsOn(kind, deps.clock.today())),
+      adaptMemberDetailFields(deriveSeatAppointmentType(seat), committeeRequirementsOn(kind, deps.clock.today())),
     merges: true,
     values: async ({entry: seat}) => ({
       ...seat,
       inspector: seat.office === 'inspector',
-      accountName: deriveSeating(seat).way === 'person' ? await findMemberUsername(deps.db, seat.accountId) : null,
+      accountName:
+        deriveSeatAppointmentType(seat).way === 'person' ? await findMemberUsername(deps.db, seat.accountId) : null,
       fields: readJson(seat.fields ?? '[]'),
       localExecutive: seat.localExecutive === null ? null : seat.localExecutive === 1 ? 'yes' : 'no',
     }),
     check: validateMemberTerm,
     run: (tx, {id, entry: seat}, input, {version}) =>
-      changeMember(tx, id, seat.id, deriveSeating(seat), {...input, version}),
+      changeMember(tx, id, seat.id, deriveSeatAppointmentType(seat), {...input, version}),
     flash: 'committee.said.memberChanged',
   })
   form('renewal', {
@@ -287,19 +300,19 @@ async function loadAppointmentContext(ctx: Ctx, deps: Deps) {
   const committee = await loadEditableCommittee(ctx, deps)
   const kind = committeeRequirementsOn(committee.kind, deps.clock.today())
   const params = ctx.method === 'POST' ? ctx.state.body : ctx.query
-  const seating = parseSeating(params, kind)
+  const seating = parseSeatAppointmentType(params, kind)
   const q = trimQueryParam(params.q)
   const search = once(() => candidates(ctx, deps, committee, seating, q))
   return {committee, kind, seating, capacity: params.capacity, q, replacesId: trimQueryParam(params.replacesId), search}
 }
 
-function requireSeating(seating: Seating | null): Seating {
+function requireSeating(seating: SeatAppointmentType | null): SeatAppointmentType {
   if (!seating) throw invalidField('capacity', 'form.required')
   return seating
 }
 
 /** Lists the members whom the new member can succeed: those in the same capacity without a successor. */
-async function listPossiblePredecessors({db}: Deps, {id}: CommitteeTable, seating: Seating | null) {
+async function listPossiblePredecessors({db}: Deps, {id}: CommitteeTable, seating: SeatAppointmentType | null) {
   const seats = await listCommitteeSeats(db, [id])
   const followed = new Set(seats.flatMap(({replacesId}) => replacesId ?? []))
   return seats
@@ -307,7 +320,13 @@ async function listPossiblePredecessors({db}: Deps, {id}: CommitteeTable, seatin
     .map(({id, name}) => ({value: id, label: name}))
 }
 
-async function candidates(ctx: Ctx, deps: Deps, {unitId}: CommitteeTable, seating: Seating | null, q: string) {
+async function candidates(
+  ctx: Ctx,
+  deps: Deps,
+  {unitId}: CommitteeTable,
+  seating: SeatAppointmentType | null,
+  q: string,
+) {
   if (!seating || seating.way === 'person') return []
   const reader = getPageReader(ctx, deps)
   return seating.way === 'post'

@@ -4,16 +4,22 @@ import {sql} from 'kysely'
 import {cached, cachedQuery, inBatches, type Reader} from '#core'
 import {
   findDepartureDate,
+  listOfficeHoldersFromRegister,
   loadPositionHoldersOnDate,
   loadServiceTimelines,
-  officeHolders,
-  type PostOnDay,
+  type PositionWithHolderOnDate,
 } from '#modules/personnel'
 import {listGrantsHeldOn, wasAccountOpenOn} from '#services/accounts'
-import {mandatesBetween} from '#services/mandates'
+import {listMandatesInPeriod} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {compareSeats, countsAsMember, findExOfficioOffice, isSeatOccupiedOn, officeCapacities} from './member.ts'
+import {
+  capacitiesEndingOnLeavingOffice,
+  compareSeats,
+  countsAsMember,
+  findExOfficioOffice,
+  isSeatOccupiedOn,
+} from './member.ts'
 
 /**
  * A committee seat with the person who holds it on a date. `name` is null for an ex officio seat whose position has
@@ -58,7 +64,12 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
 
 function endSeatAtDeparture(seat: SeatRow, day: Day | null): SeatRow {
-  if (!day || !officeCapacities.includes(seat.capacity) || (seat.endedOn !== null && seat.endedOn <= day)) return seat
+  if (
+    !day ||
+    !capacitiesEndingOnLeavingOffice.includes(seat.capacity) ||
+    (seat.endedOn !== null && seat.endedOn <= day)
+  )
+    return seat
   return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
 }
 
@@ -130,7 +141,7 @@ export async function resolveSeatHolders(db: Reader, seats: readonly SeatRow[], 
 }
 
 type HolderLookups = {
-  posts: Map<string, PostOnDay>
+  posts: Map<string, PositionWithHolderOnDate>
   governors: Map<string, string>
   offices: Map<string, InOffice>
   acting: Map<string, string>
@@ -179,7 +190,7 @@ async function loadOfficeHolders(db: Reader, seats: readonly SeatRow[], day: Day
     const office = findExOfficioOffice(seat.office)?.office
     const key = `${office} ${seat.provinceId}`
     if (!office || found.has(key)) continue
-    const all = await officeHolders(db, {office, unitId: seat.provinceId, from: day, to: day})
+    const all = await listOfficeHoldersFromRegister(db, {office, unitId: seat.provinceId, from: day, to: day})
     found.set(key, {
       holder: all.find(({mandate}) => mandate === null)?.officialId,
       actor: all.find(({mandate}) => mandate !== null && mandate.kind !== 'delegated')?.officialId,
@@ -202,7 +213,7 @@ async function loadGovernorAccounts(
 /** Loads the account of each unit's acting head, keyed by unit. */
 async function loadActingHeadAccounts(db: Reader, unitIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (unitIds.length === 0) return new Map()
-  const rows = (await mandatesBetween(db, [...new Set(unitIds)], day, day)).filter(
+  const rows = (await listMandatesInPeriod(db, [...new Set(unitIds)], day, day)).filter(
     ({kind, office, awaitsSecond, confirmedAt}) =>
       kind !== 'delegated' && office !== 'deputy-governor' && (awaitsSecond === 0 || confirmedAt !== null),
   )

@@ -3,7 +3,7 @@
 
 import type {Day} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import type {CommitteeKindVersion} from './committee-kind.ts'
+import type {CommitteeRequirements} from './committee-kind.ts'
 
 /**
  * The capacities in which someone can sit on a committee, in display order. Their labels are the messages
@@ -32,7 +32,14 @@ export const countsAsMember = (capacity: string): boolean => capacity !== 'secre
  * The capacities whose seat ends when the official leaves office. Other members, such as experts, sit in a personal
  * capacity and remain after retirement.
  */
-export const officeCapacities = ['chair', 'vice-chair', 'elected', 'member', 'member-secretary', 'secretary']
+export const capacitiesEndingOnLeavingOffice = [
+  'chair',
+  'vice-chair',
+  'elected',
+  'member',
+  'member-secretary',
+  'secretary',
+]
 
 /**
  * Whether a seat was occupied on a date. A member remains in the seat after the term expires, until the membership is
@@ -74,20 +81,25 @@ export const findExOfficioOffice = (value: string | null | undefined) =>
  * How a committee seat is filled. `way` says whether it goes to a named official, the holder of a position or an
  * external person. `capacity` is the role on the committee, such as chair.
  */
-export type Seating = {way: MemberSource; capacity: string}
+export type SeatAppointmentType = {way: MemberSource; capacity: string}
 
 /** Parses how a seat is filled and its capacity from form input. Returns null unless both are valid. */
-export function parseSeating(
+export function parseSeatAppointmentType(
   input: Record<string, unknown>,
-  {seats}: Pick<CommitteeKindVersion, 'seats'>,
-): Seating | null {
+  {seats}: Pick<CommitteeRequirements, 'seats'>,
+): SeatAppointmentType | null {
   const source = memberSources.find((each) => each === input.way)
   const seat = seats.find(({capacity}) => capacity === input.capacity)
   return source && seat ? {way: source, capacity: seat.capacity} : null
 }
 
 /** Derives from a stored seat how it was filled: with an official, a position or an external person. */
-export const deriveSeating = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Seating => ({
+export const deriveSeatAppointmentType = ({
+  capacity,
+  officialId,
+  positionId,
+  office,
+}: CommitteeMemberTable): SeatAppointmentType => ({
   capacity,
   way: officialId !== null ? 'official' : positionId !== null || findExOfficioOffice(office) ? 'post' : 'person',
 })

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {type CommitteeKindVersion, committeeRequirementsOn} from './committee-kind.ts'
+import {type CommitteeRequirements, committeeRequirementsOn} from './committee-kind.ts'
 import {listCommitteeSeats, resolveSeatHolders, type SeatWithHolder} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
 import {
@@ -18,7 +18,7 @@ import {
 
 export type CommitteeDetails = {
   row: CommitteeTable
-  kind: CommitteeKindVersion
+  kind: CommitteeRequirements
   law: TermRules | null
   seats: CommitteeMemberTable[]
   /** The seats with their holders on the requested date. */

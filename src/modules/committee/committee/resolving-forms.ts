@@ -1,14 +1,20 @@
 // Finds the form in which a user can fix a breach of a compliance rule about a committee's members.
 import {rowById} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import type {CommitteeMemberTable as Seat} from '../tables.ts'
 import {committeePath} from './committee.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
 import {listCommitteeSeats} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
 import {filterCivilServantIds} from './member-record.store.ts'
-import {countConsecutiveTerms, countSeatsByCapacity, renewalRule, termYears, vacancyRule} from './seat-status.ts'
-import {findSeatSuccessor, membersOfTerm, seatRenewalDate} from './successions.ts'
+import {
+  calculateTermYears,
+  countConsecutiveTerms,
+  countSeatsByCapacity,
+  renewalRule,
+  vacancyRule,
+} from './seat-status.ts'
+import {findSeatSuccessor, listMembersAtTermEnd, seatRenewalDate} from './successions.ts'
 
 const appointmentForm = (committeeId: string, capacity: string) =>
   `${committeePath(committeeId)}/members/new?capacity=${capacity}`
@@ -25,9 +31,9 @@ const highest = (seats: Seat[], measure: (seat: Seat) => number) =>
 
 const newest = (seats: Seat[]) => highest(seats, ({fromDay}) => Date.parse(fromDay))
 
-function successionForm(seats: Seat[], {ruleId, occurrence}: ResolvingFormContext) {
+function successionForm(seats: Seat[], {ruleId, occurrence}: FormToFixBreachContext) {
   const isVacancy = ruleId === vacancyRule
-  const former = isVacancy ? seats.filter(({id}) => id === occurrence) : membersOfTerm(seats, occurrence)
+  const former = isVacancy ? seats.filter(({id}) => id === occurrence) : listMembersAtTermEnd(seats, occurrence)
   const unfilled = former.find((seat) => !(isVacancy ? findSeatSuccessor(seat, seats) : seatRenewalDate(seat, seats)))
   return (
     successorForm(unfilled) ??
@@ -46,7 +52,7 @@ async function compositionForm(
   {id, kind}: {id: string; kind: string},
   seats: Seat[],
   fact: string,
-  {deps}: ResolvingFormContext,
+  {deps}: FormToFixBreachContext,
 ) {
   const today = deps.clock.today()
   const sitting = seats.filter((seat) => isSeatOccupiedOn(seat, today))
@@ -80,7 +86,7 @@ async function compositionForm(
       )
     }
     case 'longestTermYears':
-      return seatForm(highest(sitting, termYears), 'change')
+      return seatForm(highest(sitting, calculateTermYears), 'change')
     case 'mostConsecutiveExpertTerms':
       return successorForm(highest(experts, (seat) => countConsecutiveTerms(seat, seats)))
     case 'mostCommitteesOfAnExpert':
@@ -98,11 +104,11 @@ async function compositionForm(
   }
 }
 
-export async function committeeResolvingForm(
+export async function findFormToFixCommitteeBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, ruleId} = context
   const committee = await rowById(deps.db, 'committee', id)
   if (!committee || committee.closedOn !== null) return null

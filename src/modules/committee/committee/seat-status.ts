@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import type {CommitteeKindVersion} from './committee-kind.ts'
+import type {CommitteeRequirements} from './committee-kind.ts'
 import {isSeatOccupiedOn} from './member.ts'
 
 export type SeatTerm = Pick<
@@ -13,13 +13,13 @@ export type SeatTerm = Pick<
 > & {hasDeparted?: true}
 
 /** The last day of a term that begins on this day. */
-export const termEnd = (fromDay: Day, years: number): Day => addDays(addMonths(fromDay, years * 12), -1)
+export const calculateTermEndDate = (fromDay: Day, years: number): Day => addDays(addMonths(fromDay, years * 12), -1)
 
 /**
  * Returns the length of a term in years, rounded up to whole months. A term that ends on its anniversary has the same
  * length as one that ends the day before.
  */
-export function termYears({fromDay, toDay}: Pick<SeatTerm, 'fromDay' | 'toDay'>): number {
+export function calculateTermYears({fromDay, toDay}: Pick<SeatTerm, 'fromDay' | 'toDay'>): number {
   let months = 0
   while (toDay !== null && addMonths(fromDay, months) < toDay) months += 1
   return months / 12
@@ -141,7 +141,7 @@ export type SeatCount = {
  * Compares the number of people in each committee role, such as expert, with the number that the law requires. If
  * someone holds a role that this type of committee no longer has, that role gets the status `over` (too many).
  */
-export function countSeatsByCapacity(capacities: readonly string[], kind: CommitteeKindVersion): SeatCount[] {
+export function countSeatsByCapacity(capacities: readonly string[], kind: CommitteeRequirements): SeatCount[] {
   const count = (capacity: string) => capacities.filter((each) => each === capacity).length
   const former = [...new Set(capacities)].filter((each) => !kind.seats.some(({capacity}) => capacity === each))
   return [...kind.seats, ...former.map((capacity) => ({capacity, least: 0, most: 0}))].map(

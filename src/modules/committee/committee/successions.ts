@@ -23,7 +23,7 @@ function vacanciesUntil(seats: readonly Seat[], day: Day) {
 }
 
 /** The members who served until the end of a term. */
-export const membersOfTerm = <S extends SeatTerm>(seats: readonly S[], lastDay: Day): S[] =>
+export const listMembersAtTermEnd = <S extends SeatTerm>(seats: readonly S[], lastDay: Day): S[] =>
   seats.filter(({toDay, endedOn}) => toDay === lastDay && (endedOn === null || endedOn > lastDay))
 
 /**
@@ -52,7 +52,7 @@ type Context = {day: Day; closedOn: Day | null; law: TermRules}
  * Lists each vacancy and each expired term of a committee, so that the compliance rules can check whether new members
  * were appointed in time. No appointment is required if the committee was closed before the deadline.
  */
-export function successionOccurrences(
+export function listVacanciesAndRenewalsToCheck(
   seats: readonly Seat[],
   {day, closedOn, law}: Context,
 ): Record<string, Occurrence[]> {
@@ -71,7 +71,7 @@ export function successionOccurrences(
       hasLapsed: closedOn !== null || toDay < day,
     })),
     [renewalRule]: termEnds.flatMap((termEndedOn) => {
-      const dates = membersOfTerm(seats, termEndedOn).map((seat) => seatRenewalDate(seat, seats))
+      const dates = listMembersAtTermEnd(seats, termEndedOn).map((seat) => seatRenewalDate(seat, seats))
       if (dates.length === 0) return []
       const renewedOn = dates.includes(null) ? null : (dates.sort().at(-1) ?? null)
       return {

@@ -22,8 +22,8 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import {validateResolutionWording} from '../resolution/resolution-wording.ts'
 import {tallyVote, toVotesByMember} from '../resolution/vote.ts'
 import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
-import {conflictWithValues, lockMeetingRoom} from '../room/room.actions.ts'
-import {calculateRoomQuorum, listClosedItemParticipants, statedAbsentees} from '../room/sitting.ts'
+import {buildConflictRefusal, lockMeetingWithAttendance} from '../room/room.actions.ts'
+import {calculateRoomQuorum, listClosedItemParticipants, parseItemAbsenteeIds} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, ResolutionTable} from '../tables.ts'
 import type {
   ElectronicControlsInput,
@@ -33,14 +33,14 @@ import type {
 } from './correction.fields.ts'
 import {findConfirmedMinutes, isResolutionCitedInOrder, replaceAttendance, replaceBallots} from './correction.store.ts'
 import {isInsideTimeRange, rescaleMeetingTime} from './correction.ts'
-import {recountConflicts} from './item-correction.actions.ts'
+import {recountConflictedVoters} from './item-correction.actions.ts'
 
 /**
  * Locks an ended meeting for correction, and returns it with its recorded start and end times.
  * @throws Refusal conflict: the meeting has not ended, or its minutes are confirmed
  */
 async function lockEndedMeeting(tx: Tx, id: string) {
-  const read = await lockMeetingRoom(tx, id)
+  const read = await lockMeetingWithAttendance(tx, id)
   const {openedAt, endedAt, state} = read.row
   if (state !== 'ended' || openedAt === null || endedAt === null) throw conflict('minutes.problem.notEnded')
   await assertMinutesUnconfirmed(tx, id)
@@ -99,7 +99,7 @@ export const meetingRecordCorrection = meetings.correction({
     for (const item of all) {
       const {openedAt, closedAt} = item
       const chosen = item.presiderId === row.presiderId && {presiderId}
-      const absentees = statedAbsentees(item)?.filter((memberId) => !stayed.includes(memberId))
+      const absentees = parseItemAbsenteeIds(item)?.filter((memberId) => !stayed.includes(memberId))
       if (openedAt ?? closedAt)
         await agendaItems.update(tx, item, {
           openedAt: openedAt && moved(openedAt),
@@ -131,7 +131,7 @@ export const meetingRecordCorrection = meetings.correction({
       const present = listClosedItemParticipants(sitting, item, sitting.recusals).length
       if (vote && present > 0 && present !== vote.present)
         await resolutions.change(tx, vote, {present}, 'corrected', {reason})
-      await recountConflicts(tx, sitting, item, reason)
+      await recountConflictedVoters(tx, sitting, item, reason)
     }
   },
 })
@@ -157,14 +157,14 @@ type CorrectedVote = Omit<VoteCorrection, 'reason'> & {reason: string | undefine
  * @throws Refusal conflict; invalid: the votes do not add up
  */
 export async function correctVote(tx: Tx, id: string, itemId: string, input: CorrectedVote): Promise<void> {
-  const room = await loadLiveMeeting(tx, (await lockMeetingRoom(tx, id)).row, tx)
+  const room = await loadLiveMeeting(tx, (await lockMeetingWithAttendance(tx, id)).row, tx)
   await assertMinutesUnconfirmed(tx, id)
   const item = await lockEditableAgendaItem(tx, id, itemId, input.version)
   const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   const recusals = await listItemRecusals(tx.db, [itemId])
   const present = listClosedItemParticipants(room, item, recusals).map((seat) => seat.id)
-  if (present.length === 0) throw conflictWithValues('room.problem.noQuorum', {present: 0, needed: 1})
+  if (present.length === 0) throw buildConflictRefusal('room.problem.noQuorum', {present: 0, needed: 1})
   const counted = tallyVote({...input, choices: toVotesByMember(input)}, present)
   if ('problems' in counted)
     throw invalid(counted.problems.map(({field, key, values = {}}) => ({field, message: {key, values}})))
@@ -217,7 +217,7 @@ export const meetingNumberCorrection = meetings.correction({
  * Corrects the controls recorded for an electronic meeting. This is allowed after the minutes are confirmed, because
  * they do not list the controls.
  */
-export const electronicControlsCorrection = meetings.correction({
+export const onlineMeetingSafeguardsCorrection = meetings.correction({
   action: 'edit',
   guard(_, {electronic}) {
     if (electronic !== 1) throw conflict('correction.problem.notElectronic')
@@ -259,7 +259,7 @@ export async function assertResolutionUnused(db: Reader, {item, resolution}: Omi
  * @throws Refusal not-found; conflict
  */
 export async function withdrawVote(tx: Tx, meetingId: string, itemId: string, reason: string, version: number) {
-  const {row} = await lockMeetingRoom(tx, meetingId)
+  const {row} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, version)
   const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)

@@ -1,7 +1,7 @@
 // The fields by which the record of a meeting and a vote are corrected.
 
 import {field, type Input, type VersionedInput} from '#web'
-import {choices, problemAt, requiredTickedIds} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, requiredTickedIds} from '#web/fields'
 import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {meetingFields} from '../meeting/meeting.fields.ts'
 import {clockTimeSchema} from '../meeting/meeting.ts'
@@ -39,8 +39,8 @@ export const voteCorrectionFields = {
 export type VoteCorrection = VersionedInput<typeof voteCorrectionFields>
 
 /** Builds the checkboxes for selecting recusals that were recorded by mistake. */
-export const mistakenRecusalsField = (ids: readonly string[]) =>
-  field.custom({kind: 'checkboxes', label: 'correction.item.recusals', optional: true}, choices(ids))
+export const buildMistakenRecusalsField = (ids: readonly string[]) =>
+  field.custom({kind: 'checkboxes', label: 'correction.item.recusals', optional: true}, multipleChoiceSchema(ids))
 
 const {title, background, proposal, parties} = agendaItemFields
 
@@ -51,12 +51,12 @@ export const itemCorrectionFields = {
   parties: field.custom({...parties.widget, help: 'correction.item.partiesHelp'}, parties.schema),
   recusedId: field.reference({label: 'correction.item.recused', optional: true}),
   ground: field.select(recusalGrounds, 'meeting.ground', {label: 'correction.item.ground', optional: true}),
-  recusalIds: mistakenRecusalsField([]),
+  recusalIds: buildMistakenRecusalsField([]),
   reason,
 }
 export type ItemCorrection = VersionedInput<typeof itemCorrectionFields>
 
-export const checkLateRecusal = ({recusedId, ground}: Partial<ItemCorrection>) => [
-  ...(ground && recusedId === null ? [problemAt('recusedId', 'form.choiceRequired')] : []),
-  ...(recusedId && ground === null ? [problemAt('ground', 'form.choiceRequired')] : []),
+export const validateRetroactiveRecusal = ({recusedId, ground}: Partial<ItemCorrection>) => [
+  ...(ground && recusedId === null ? [buildFieldError('recusedId', 'form.choiceRequired')] : []),
+  ...(recusedId && ground === null ? [buildFieldError('ground', 'form.choiceRequired')] : []),
 ]

@@ -3,15 +3,15 @@ import {conflict, pluckIds, readJson} from '#lib'
 import {bangkokDateTime} from '#thai'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, withdrawalForm} from '#web'
 import {listAgendaItemParties, listAgendaItemPositions} from '../agenda/agenda-item.store.ts'
-import {agendaItemForms, agendaItemRoute, loadItemWithSitting} from '../agenda/item-reading.ts'
+import {agendaItemRoute, createAgendaItemFormGroup, loadItemWithLiveMeeting} from '../agenda/item-reading.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {listUnstartedMeetings, type MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {meetingCrumbs, requireEditableMeeting, seatOptions} from '../meeting/meeting-reading.ts'
-import {memberVoteRows, voteMethodWidgets} from '../resolution/resolution.fields.ts'
-import {voteQuestions} from '../resolution/resolution.page.ts'
+import {buildMemberSelectOptions, meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
+import {adaptWidgetsToVoteMethod, buildRollCallVoteFields} from '../resolution/resolution.fields.ts'
+import {listVoteWarningsToConfirm} from '../resolution/resolution.page.ts'
 import {loadDecidedItem} from '../resolution/resolution.routes.ts'
 import {listResolutionBallots, listResolutionTasks} from '../resolution/resolution.store.ts'
 import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
@@ -20,21 +20,21 @@ import type {ResolutionTable} from '../tables.ts'
 import {
   assertResolutionWithdrawable,
   correctVote,
-  electronicControlsCorrection,
   meetingNumberCorrection,
   meetingRecordCorrection,
+  onlineMeetingSafeguardsCorrection,
   withdrawVote,
 } from './correction.actions.ts'
 import {
-  checkLateRecusal,
+  buildMistakenRecusalsField,
   electronicControlsFields,
   itemCorrectionFields,
   meetingNumberFields,
   meetingRecordFields,
-  mistakenRecusalsField,
+  validateRetroactiveRecusal,
   voteCorrectionFields,
 } from './correction.fields.ts'
-import {meetingRecordPath, voteCorrectionPath, wasItemDealtWith} from './correction.ts'
+import {meetingRecordCorrectionPath, voteCorrectionPath, wasItemDealtWith} from './correction.ts'
 import {correctClosedAgendaItem} from './item-correction.actions.ts'
 import {findMismatchedVotes} from './mismatched-votes.ts'
 import {
@@ -61,18 +61,18 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     above: meetingCrumbs,
   })
   meetingForm('record', {
-    path: meetingRecordPath(':id'),
+    path: meetingRecordCorrectionPath(':id'),
     ...correctionForm(deps, meetingRecordCorrection),
     requireOpen: (row, ctx) => requireCorrectable(ctx, deps, row),
     fields: meetingRecordFields,
     async widgets(row, _, {state}) {
       const {seats, stays} = await loadLiveMeeting(deps, row, state.caller)
       const partial = stays.filter(({arrivedAt, leftAt}) => arrivedAt > (row.openedAt ?? '') || leftAt !== row.endedAt)
-      const options = seatOptions(seats.filter(({id}) => partial.some(({memberId}) => memberId === id)))
+      const options = buildMemberSelectOptions(seats.filter(({id}) => partial.some(({memberId}) => memberId === id)))
       return {
-        came: {options: seatOptions(seats)},
+        came: {options: buildMemberSelectOptions(seats)},
         stayed: options.length > 0 ? {options} : null,
-        presiderId: {options: seatOptions(seats.filter(({counts}) => counts))},
+        presiderId: {options: buildMemberSelectOptions(seats.filter(({counts}) => counts))},
       }
     },
     async values(row, {state}) {
@@ -101,7 +101,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   })
   meetingForm('controls', {
     path: `${meetingPath(':id')}/controls`,
-    ...correctionForm(deps, electronicControlsCorrection),
+    ...correctionForm(deps, onlineMeetingSafeguardsCorrection),
     fields: electronicControlsFields,
     messages: 'meeting',
     values: (row) => ({controls: readJson(row.electronicControls ?? '[]')}),
@@ -116,7 +116,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     page: (row, t) => (row.state === 'ended' ? {lead: t('correction.reopening.endedLead')} : {}),
     follows: countItemsOnOtherAgendas,
   })
-  const itemForm = agendaItemForms(router, deps, 'correction')
+  const itemForm = createAgendaItemFormGroup(router, deps, 'correction')
   itemForm('itemReopening', {
     path: `${agendaItemRoute}/reopening`,
     async requireOpen(record, ctx) {
@@ -132,7 +132,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   itemForm('item', {
     path: `${agendaItemRoute}/correction`,
     async load(ctx: Ctx) {
-      const {row, item, sitting} = await loadItemWithSitting(ctx, deps)
+      const {row, item, sitting} = await loadItemWithLiveMeeting(ctx, deps)
       const recusals = sitting.recusals.filter((each) => each.itemId === item.id && isRecusalActive(each))
       const recused = recusals.flatMap(({id, memberId}) =>
         sitting.seats.filter((seat) => seat.id === memberId).map(({name}) => ({id, name})),
@@ -146,12 +146,12 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
     fields: itemCorrectionFields,
     messages: 'agenda',
-    adapt: ({recused}) => ({recusalIds: mistakenRecusalsField(pluckIds(recused))}),
+    adapt: ({recused}) => ({recusalIds: buildMistakenRecusalsField(pluckIds(recused))}),
     widgets: ({recused, others}) => ({
-      recusalIds: recused.length > 0 ? {options: seatOptions(recused)} : null,
-      recusedId: {options: seatOptions(others)},
+      recusalIds: recused.length > 0 ? {options: buildMemberSelectOptions(recused)} : null,
+      recusedId: {options: buildMemberSelectOptions(others)},
     }),
-    check: checkLateRecusal,
+    check: validateRetroactiveRecusal,
     values: async ({item}) => ({
       ...item,
       parties: (await listAgendaItemParties(deps.db, [item.id])).map(({name}) => name).join('\n'),
@@ -190,11 +190,11 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     messages: 'resolution',
     adapt({sitting, item, resolution}, {state}) {
       const method = state.body.way === 'by-name' ? 'by-name' : votingMethod(resolution)
-      return {choices: memberVoteRows(method, listClosedItemParticipants(sitting, item, sitting.recusals))}
+      return {choices: buildRollCallVoteFields(method, listClosedItemParticipants(sitting, item, sitting.recusals))}
     },
-    widgets: ({resolution}) => voteMethodWidgets(votingMethod(resolution)),
+    widgets: ({resolution}) => adaptWidgetsToVoteMethod(votingMethod(resolution)),
     questions: ({sitting, item}, input) =>
-      voteQuestions(input, listClosedItemParticipants(sitting, item, sitting.recusals)),
+      listVoteWarningsToConfirm(input, listClosedItemParticipants(sitting, item, sitting.recusals)),
     async values({resolution: {id, votesFor, votesAgainst, casting, text, instead}}) {
       const choices = (await listResolutionBallots(deps.db, id)).map(({memberId, choice}) => [
         `choice-${memberId}`,

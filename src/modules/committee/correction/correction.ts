@@ -3,7 +3,7 @@ import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 
-export const meetingRecordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
+export const meetingRecordCorrectionPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
 export const voteCorrectionPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${agendaItemPath(item)}/vote`
 

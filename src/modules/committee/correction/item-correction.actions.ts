@@ -3,7 +3,7 @@
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {sameText} from '#thai'
+import {isSameNormalisedText} from '#thai'
 import {joinPartyNames, lockEditableAgendaItem, resolveItemParties} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listLaterCarriedItems} from '../agenda/papers.store.ts'
@@ -17,7 +17,7 @@ import {indexResolutionTexts} from '../register/search.store.ts'
 import {summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
 import {ballots, listResolutionBallots, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
 import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
-import {lockMeetingRoom} from '../room/room.actions.ts'
+import {lockMeetingWithAttendance} from '../room/room.actions.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, type RoomAttendance} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import type {ItemCorrection} from './correction.fields.ts'
@@ -99,7 +99,7 @@ async function recountVoteWithout(
 }
 
 /** Recounts the voters with a conflict of interest, after the parties, recusals or attendance were corrected. */
-export async function recountConflicts(
+export async function recountConflictedVoters(
   tx: Tx,
   room: RoomAttendance,
   item: AgendaItemTable,
@@ -129,14 +129,14 @@ export async function correctClosedAgendaItem(
   input: ItemCorrection,
 ): Promise<void> {
   const {title, background, proposal, recusedId, ground, reason} = input
-  const {room} = await lockMeetingRoom(tx, meetingId)
+  const {room} = await lockMeetingWithAttendance(tx, meetingId)
   await assertMinutesUnconfirmed(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, input.version)
   if (!wasItemDealtWith(item)) throw conflict('correction.problem.notDealtWith')
   const stored = await listAgendaItemParties(tx.db, [id])
   // If the list of names is unchanged, the stored references to officials are reused. Looking the names up again could
   // fail, because an official may since have changed name or may share a name with someone else.
-  const isUntouched = sameText(stored.map(({name}) => name).join('\n'), input.parties ?? '')
+  const isUntouched = isSameNormalisedText(stored.map(({name}) => name).join('\n'), input.parties ?? '')
   const people = isUntouched ? stored : await resolveItemParties(tx, item.unitId, input.parties)
   const concerned = isUntouched
     ? {}
@@ -153,7 +153,7 @@ export async function correctClosedAgendaItem(
     await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
   }
   if (recusedId && ground) await recuseLate(tx, room, item, {memberId: recusedId, ground, reason})
-  if (!isUntouched || recusedId) await recountConflicts(tx, room, item, reason)
+  if (!isUntouched || recusedId) await recountConflictedVoters(tx, room, item, reason)
   const resolution = await resolutionOfItem(tx.db, tx.ability, id)
   if (resolution) await indexResolutionTexts(tx.db, resolution.resolvedOn, [title, ...people.map(({name}) => name)])
   await invalidateAllAbilities(tx)

@@ -18,7 +18,7 @@ import type {Seat} from '../meeting/seat.store.ts'
 import {minutesEntity, visibleMinutes} from '../minutes/minutes.store.ts'
 import {attendancePeriods} from '../room/attendance.store.ts'
 import {assertMinutesUnconfirmed, clearedItemAttendance} from '../room/item-in-room.actions.ts'
-import {conflictWithValues, lockMeetingRoom} from '../room/room.actions.ts'
+import {buildConflictRefusal, lockMeetingWithAttendance} from '../room/room.actions.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {findReconvenedMeeting, listCarryOverTargets} from './correction.store.ts'
 import {isMeetingReopenable, wasClosedWithoutVote} from './correction.ts'
@@ -52,7 +52,7 @@ export async function reopenAgendaItem(
   id: string,
   {reason, version}: Reopening,
 ): Promise<void> {
-  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const {row, room} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, version)
   await assertMinutesUnconfirmed(tx, meetingId)
   requireItemReopenable({row, item})
@@ -69,7 +69,7 @@ export async function reopenAgendaItem(
 export const meetingEndWithdrawal = meetings.withdrawal({
   action: 'edit',
   async apply(tx, {id}, {reason}: ReasonOnlyInput, {deps}) {
-    const {row, room} = await lockMeetingRoom(tx, id)
+    const {row, room} = await lockMeetingWithAttendance(tx, id)
     assertMeetingReopenable(row)
     await assertMinutesUnconfirmed(tx, id)
     await assertMayMeet(tx, row)
@@ -93,7 +93,7 @@ export const meetingEndWithdrawal = meetings.withdrawal({
 
 async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
   const recall = await findReconvenedMeeting(db, row.id)
-  if (recall) throw conflictWithValues('correction.problem.recalled', recall)
+  if (recall) throw buildConflictRefusal('correction.problem.recalled', recall)
   if (row.state !== 'cancelled') return
   // A meeting that was reconvened after an earlier meeting lacked a quorum needs fewer members. It can therefore be
   // reopened only if the earlier meeting is still recorded as having lacked a quorum.
@@ -101,7 +101,7 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
     throw conflict('correction.problem.nothingToRepeat')
   const {closedOn} = await loadCommitteeRef(db, row.committeeId)
   if (closedOn !== null && closedOn <= row.heldOn)
-    throw conflictWithValues('meeting.problem.committeeClosed', {day: closedOn})
+    throw buildConflictRefusal('meeting.problem.committeeClosed', {day: closedOn})
 }
 
 /**
@@ -114,9 +114,9 @@ export async function undoItemCarryOver(tx: Tx, item: AgendaItemTable, seats: re
   for (const {id, meetingId} of await listCarryOverTargets(tx.db, item.id)) {
     const {state, number, year} = await meetings.locked(tx, meetingId, null)
     const later = await agendaItems.locked(tx, id, null)
-    if (later.openedAt !== null) throw conflictWithValues('correction.problem.takenUp', {number, year})
+    if (later.openedAt !== null) throw buildConflictRefusal('correction.problem.takenUp', {number, year})
     if (later.state !== 'withdrawn') {
-      if (state === 'ended') throw conflictWithValues('correction.problem.laterFirst', {number, year})
+      if (state === 'ended') throw buildConflictRefusal('correction.problem.laterFirst', {number, year})
       await undoItemCarryOver(tx, later, seats, reason)
       await markAgendaItemWithdrawn(tx, later, reason)
     }

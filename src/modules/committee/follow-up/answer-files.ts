@@ -6,15 +6,15 @@ import {copyFiles, type FileTable, filesOfRecord, filesOfRecords, readFileName, 
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {recordAgendaChange} from '../agenda/agenda-item.actions.ts'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
-import {leaveEnclosureGap} from '../agenda/papers.store.ts'
+import {retireEnclosureNumber} from '../agenda/papers.store.ts'
 import {oversightLetterSubject, resolutionTaskSubject, truncateToOneLine} from '../assignment/assignment.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {
-  deleteAnswerCopy,
-  insertAnswerCopy,
+  deleteCopiedAnswerFile,
+  insertCopiedAnswerFile,
   listAgendaItemsByIds,
-  listAnswerCopies,
+  listCopiedAnswerFiles,
   listTasksOfAgendaItems,
   listUnopenedMeetingFollowUps,
 } from './follow-up.store.ts'
@@ -58,21 +58,21 @@ async function notifyAttachmentChange(
 }
 
 async function removeOutdated(tx: Tx, item: AgendaItemTable, answers: readonly AnswerFile[]): Promise<void> {
-  const copies = await listAnswerCopies(tx.db, item.sourceId ?? '')
+  const copies = await listCopiedAnswerFiles(tx.db, item.sourceId ?? '')
   for (const {id, name, sealed, replacedBy} of await filesOfRecord(tx.db, agendaItemSubject, item.id)) {
     const copy = copies.find(({fileId}) => fileId === id)
     if (!copy || answers.some(({file, prefix}) => file.id === copy.originalId && prefix === copy.prefix)) continue
-    await leaveEnclosureGap(tx.db, item.id, id)
+    await retireEnclosureNumber(tx.db, item.id, id)
     await removeFile(tx, id)
     // If the secretary replaced this copy, the replacement remains as the enclosure.
     if (replacedBy) continue
-    await deleteAnswerCopy(tx.db, id)
+    await deleteCopiedAnswerFile(tx.db, id)
     await notifyAttachmentChange(tx, item, 'paperWithdrawn', sealed || item.secrecy !== 'open' ? null : name)
   }
 }
 
 async function addMissing(tx: Tx, keys: Keys, item: AgendaItemTable, answers: readonly AnswerFile[]): Promise<void> {
-  const settled = (await listAnswerCopies(tx.db, item.sourceId ?? ''))
+  const settled = (await listCopiedAnswerFiles(tx.db, item.sourceId ?? ''))
     .filter(({itemId, currentId}) => itemId === item.id || currentId === null)
     .map(({originalId}) => originalId)
   const own = await filesOfRecord(tx.db, agendaItemSubject, item.id)
@@ -84,7 +84,7 @@ async function addMissing(tx: Tx, keys: Keys, item: AgendaItemTable, answers: re
     if (settled.includes(file.id) || isAttachedByHand(file)) continue
     const [fileId] = await copyFiles(tx, keys, [file], {...owner, prefix: prefix && `${prefix} - `})
     if (!fileId) continue
-    await insertAnswerCopy(tx.db, {fileId, itemId: item.id, originalId: file.id, prefix})
+    await insertCopiedAnswerFile(tx.db, {fileId, itemId: item.id, originalId: file.id, prefix})
     hasNew = true
   }
   if (hasNew) await notifyAttachmentChange(tx, item, 'papers', item.title)

@@ -34,7 +34,7 @@ import {
 import {
   buildLetterFollowUpText,
   buildResolutionFollowUpText,
-  followUpTitle,
+  formatFollowUpItemTitle,
   isLessSecret,
   replaceGeneratedBackground,
 } from './follow-up.ts'
@@ -177,7 +177,8 @@ async function inheritRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItem
 export async function retitleLaterItems(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
   for (const {id} of await listSuccessorItems(tx.db, earlier.id)) {
     const item = await agendaItems.locked(tx, id, null)
-    const titleFrom = (title: string) => (item.carriedFrom === earlier.id ? title : followUpTitle({...earlier, title}))
+    const titleFrom = (title: string) =>
+      item.carriedFrom === earlier.id ? title : formatFollowUpItemTitle({...earlier, title})
     const title = titleFrom(corrected)
     if (item.title !== titleFrom(earlier.title) || item.title === title) continue
     if (item.state === 'waiting' || item.state === 'open') {

@@ -3,7 +3,7 @@
 import type {Deps, RecordedEvent, Tx} from '#core'
 import {invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {sealFiles} from '#services/files'
+import {encryptRecordFiles} from '#services/files'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {resolutionTaskSubject} from '../assignment/assignment.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -59,7 +59,7 @@ export const createFollowUpListener =
         : []
     for (const {id, itemId, unitId} of tasks)
       if (decided.some((item) => item.id === itemId && item.secrecy !== 'open'))
-        await sealFiles(tx, keys, {subject: resolutionTaskSubject, subjectId: id, unitId})
+        await encryptRecordFiles(tx, keys, {subject: resolutionTaskSubject, subjectId: id, unitId})
     // Clears the cached permissions, because they depend on who is responsible for each task and on which people the
     // task's agenda item concerns.
     if (tasks.length + carried.length + idsOf(taskEventTypes).length > 0) await invalidateAllAbilities(tx)

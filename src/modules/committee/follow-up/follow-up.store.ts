@@ -1,5 +1,5 @@
 import type {Reader, Writer} from '#core'
-import type {AnswerCopyTable} from '../agenda/tables.ts'
+import type {CopiedAnswerFileTable} from '../agenda/tables.ts'
 import {draftLetterNumber} from '../oversight/letter.ts'
 import {followUpSourceSubjects} from './follow-up.ts'
 
@@ -92,7 +92,7 @@ export const listUnopenedMeetingFollowUps = (db: Reader, committeeId: string) =>
  * Lists the files that were copied from answers into the follow-up agenda items about one resolution or letter
  * (`sourceId`). `currentId` is the ID of the copied file, or null if the secretary has withdrawn or replaced it.
  */
-export const listAnswerCopies = (db: Reader, sourceId: string) =>
+export const listCopiedAnswerFiles = (db: Reader, sourceId: string) =>
   db
     .selectFrom('agendaItem')
     .innerJoin('answerCopy', 'answerCopy.itemId', 'agendaItem.id')
@@ -102,9 +102,10 @@ export const listAnswerCopies = (db: Reader, sourceId: string) =>
     .where('agendaItem.sourceId', '=', sourceId)
     .execute()
 
-export const insertAnswerCopy = (db: Writer, row: AnswerCopyTable) => db.insertInto('answerCopy').values(row).execute()
+export const insertCopiedAnswerFile = (db: Writer, row: CopiedAnswerFileTable) =>
+  db.insertInto('answerCopy').values(row).execute()
 
-export const deleteAnswerCopy = (db: Writer, fileId: string) =>
+export const deleteCopiedAnswerFile = (db: Writer, fileId: string) =>
   db.deleteFrom('answerCopy').where('fileId', '=', fileId).execute()
 
 /** Lists the items that continue an agenda item: its carried-over copies and its follow-ups. */

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {agendaItemSubject, agendaSecrecyLevels} from '../agenda/agenda-item.ts'
 import {groupResolutionTasks, oversightLetterSubject, truncateToOneLine} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
-import {addresseeName, signerCaveat} from '../oversight/letter.page.ts'
+import {addresseeName, formatHandwrittenChangesNote} from '../oversight/letter.page.ts'
 import type {LetterWithDocument} from '../oversight/letter.ts'
 import {formatResolutionText, type ResolutionWording} from '../resolution/resolution-wording.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
@@ -88,7 +88,7 @@ export type ResolutionToFollowUp = {
   tasks: readonly ResolutionTaskTable[]
 }
 
-export const followUpTitle = ({sourceSubject, title}: AgendaItemTable): string =>
+export const formatFollowUpItemTitle = ({sourceSubject, title}: AgendaItemTable): string =>
   sourceSubject === agendaItemSubject ? title : truncateToOneLine(thai('title', {title}), 240)
 
 export function buildResolutionFollowUpText(
@@ -103,7 +103,7 @@ export function buildResolutionFollowUpText(
   const text = truncateToOneLine(formatResolutionText(resolution, translator('th')), 3000)
   const lines = taskLines(tasks, meetsOn, resolution.text)
   return {
-    title: followUpTitle(item),
+    title: formatFollowUpItemTitle(item),
     background: buildBackground([thai('resolved', {...where, text}), ...lines], summary),
   }
 }
@@ -113,7 +113,7 @@ export type LetterToFollowUp = LetterWithDocument & {projectName: string; agency
 export function buildLetterFollowUpText(row: LetterToFollowUp, meetsOn: Day) {
   const {letter, projectName: project, answeredOn} = row
   const to = addresseeName(row, row, translator('th'))
-  const caveat = signerCaveat(row, translator('th'))
+  const caveat = formatHandwrittenChangesNote(row, translator('th'))
   const lines = [
     thai('sent', {letter, to, day: row.sentOn, text: truncateToOneLine(row.text, 3000)}),
     ...(caveat ? [truncateToOneLine(caveat, 3000)] : []),

@@ -1,21 +1,21 @@
 // Imports a committee's members from a spreadsheet, either all rows or none.
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, type Problem} from '#lib'
-import {buildVocabulary, cleanCell, type TableForm, type TableRow} from '#lib/tables'
+import {buildVocabulary, cleanCell, type ImportTableDefinition, type TableRow} from '#lib/tables'
 import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {
-  differingFields,
   type ImportHandler,
   type ImportParameters,
+  listDifferingFields,
   type RowCheckResult,
   readAllRowsOrReject,
 } from '#services/imports'
 import {isSameName} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {lockEditableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
 import {committeePath} from '../committee/committee.ts'
-import {type CommitteeKindVersion, committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {type CommitteeRequirements, committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {appointCommitteeMember} from '../committee/member.actions.ts'
 import {type NewMember, validateMemberTerm} from '../committee/member.fields.ts'
 import {listCommitteeSeats} from '../committee/member.store.ts'
@@ -36,7 +36,7 @@ const memberAnd = (seat: string) => committeeTerms.flatMap((body) => [`${body}�
 const memberSecretaries = [...memberAnd('เลขานุการ'), ...memberAnd('เลขาฯ')]
 const viceChairs = ['', ...committeeTerms].map((body) => `รองประธาน${body}`)
 
-function buildCapacityTerms({seats}: CommitteeKindVersion) {
+function buildCapacityTerms({seats}: CommitteeRequirements) {
   const has = (seat: string) => seats.some(({capacity}) => capacity === seat)
   const others: Record<string, string[]> = {
     chair: ['หัวหน้าคณะทำงาน'],
@@ -55,7 +55,7 @@ function buildCapacityTerms({seats}: CommitteeKindVersion) {
   })
 }
 
-export function memberImportTableForm(kind: CommitteeKindVersion): TableForm {
+export function buildMemberImportFormat(kind: CommitteeRequirements): ImportTableDefinition {
   return {
     name: 'committee-members',
     maxRows: maxImportedMembers,
@@ -118,13 +118,14 @@ async function importMemberRow(
   }
   if (problems.length > 0) throw invalid(problems)
   const named = await resolveMemberName(tx, committee, name)
-  if (!named) return {unmatched: problemAt('name', 'committee.import.namesakes')}
+  if (!named) return {unmatched: buildFieldError('name', 'committee.import.namesakes')}
   const {way, ...who} = named
   const seat = (await listCommitteeSeats(tx.db, [committee.id]))
     .filter((each) => isSeatOccupiedOn(each, fromDay) || (each.fromDay > fromDay && each.endedOn !== each.fromDay))
     .find((each) => (each.officialId ? each.officialId === who.officialId : isSameName(each.name, who.name ?? name)))
-  if (seat && way === 'official' && !seat.officialId) return {skipped: problemAt('name', 'committee.import.asOutsider')}
-  if (seat && seat.capacity !== capacity) return {skipped: problemAt('name', 'committee.import.otherSeat')}
+  if (seat && way === 'official' && !seat.officialId)
+    return {skipped: buildFieldError('name', 'committee.import.asOutsider')}
+  if (seat && seat.capacity !== capacity) return {skipped: buildFieldError('name', 'committee.import.otherSeat')}
   if (seat) {
     // Compares only the columns that the import stores for this type of seat.
     const own = {
@@ -132,7 +133,7 @@ async function importMemberRow(
       ministry: capacity === 'elected' ? ministry : null,
       fields: isExpert ? JSON.stringify(fields) : null,
     }
-    return {known: differingFields({...own, fromDay: values.fromDay, toDay}, seat)}
+    return {known: listDifferingFields({...own, fromDay: values.fromDay, toDay}, seat)}
   }
   const details = {post: post || null, ministry: ministry || null, fields: isExpert ? fields : null}
   const term = {fromDay, toDay, letter: committee.letter, replacesId: null}
@@ -156,7 +157,7 @@ export async function buildMembersImport(
   about: ImportParameters,
 ): Promise<ImportHandler> {
   const {id, unitId, kind} = await committees.require(db, ability, String(about.committee), 'edit')
-  const form = memberImportTableForm(committeeRequirementsOn(kind, clock.today()))
+  const form = buildMemberImportFormat(committeeRequirementsOn(kind, clock.today()))
   return {
     office: {area: 'committee', unitId},
     from: {label: 'committee.form.import.title', href: `${committeePath(id)}/members/import`},

@@ -3,12 +3,12 @@
 import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
-import {markFromPaper, type PaperAct, type ScannedPaper, withdrawPaperEntries} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler, type ScannedPaper, withdrawPaperEntries} from '#services/from-paper'
 import {arabicDigits, type Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {syncPaperMinutesConfirmations} from '../agenda/confirmation-item.ts'
-import {chairPower} from '../committee/chair.ts'
+import {buildChairSigningPolicy} from '../committee/chair.ts'
 import {
   deleteMeetingReplies,
   findMeetingByNumber,
@@ -29,11 +29,11 @@ import {
 import {addPaperResolution, removePaperResolution} from './past-resolution.actions.ts'
 
 function validateMeetingDate({establishedOn, closedOn}: CommitteeTable, day: Day, today: Day): Problem[] {
-  if (day > today) return [problemAt('doneOn', 'pastMeeting.problem.notYet')]
+  if (day > today) return [buildFieldError('doneOn', 'pastMeeting.problem.notYet')]
   if (establishedOn !== null && day < establishedOn)
-    return [problemAt('doneOn', 'pastMeeting.problem.beforeCommittee', {day: establishedOn})]
+    return [buildFieldError('doneOn', 'pastMeeting.problem.beforeCommittee', {day: establishedOn})]
   return closedOn !== null && closedOn <= day
-    ? [problemAt('doneOn', 'meeting.problem.committeeClosed', {day: closedOn})]
+    ? [buildFieldError('doneOn', 'meeting.problem.committeeClosed', {day: closedOn})]
     : []
 }
 
@@ -51,7 +51,7 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
   const year = meetingYearOf(heldOn)
   const problems = validateMeetingDate(committee, heldOn, tx.today)
   if (await findMeetingByNumber(tx.db, committeeId, year, number))
-    problems.push(problemAt('number', 'meeting.problem.numberTaken', {number, year}))
+    problems.push(buildFieldError('number', 'meeting.problem.numberTaken', {number, year}))
   if (problems.length > 0) throw invalid(problems)
   const ended = {committeeId, unitId, number, year, heldOn, startsAt, place, state: 'ended'} as const
   const id = await meetings.add(
@@ -132,12 +132,12 @@ function parseMeetingNumber(paperNumber: string | null, year: number): number {
   return Number(number)
 }
 
-export const meetingHeldAct: PaperAct = {
+export const meetingOnPaperHandler: OnPaperHandler = {
   label: 'pastMeeting.act',
   subject: meetingSubject,
   titleOf: async ({db}, {subjectId}) => (await meetingById(db, subjectId))?.committeeName,
   power: async (typing, {subjectId, unitId}) =>
-    chairPower(typing, [(await meetingById(typing.db, subjectId))?.committeeId ?? ''], unitId),
+    buildChairSigningPolicy(typing, [(await meetingById(typing.db, subjectId))?.committeeId ?? ''], unitId),
   async mayKeep(db, ability, {subjectId}) {
     const row = await meetingById(db, subjectId)
     return row !== undefined && can(ability, 'edit', meetingSubject, row)
@@ -149,7 +149,8 @@ export const meetingHeldAct: PaperAct = {
     const year = meetingYearOf(heldOn)
     const number = parseMeetingNumber(paperNumber, year)
     const other = await findMeetingByNumber(tx.db, row.committeeId, year, number)
-    if (other && other.id !== id) problems.push(problemAt('paperNumber', 'meeting.problem.numberTaken', {number, year}))
+    if (other && other.id !== id)
+      problems.push(buildFieldError('paperNumber', 'meeting.problem.numberTaken', {number, year}))
     if (problems.length > 0) throw invalid(problems)
     if (heldOn === row.heldOn && number === row.number) return
     await meetings.change(tx, row, {heldOn, number, year})

@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {paperFields} from '#services/from-paper'
 import {type Day, readClockTime} from '#thai'
 import {field, type Input} from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 
 export const pastResolutionTextFields = {
   title: field.text(240, {label: 'pastMeeting.field.title'}),
@@ -49,8 +49,8 @@ export const pastMeetingFields = {
     keys: pastResolutionRowKeys,
     // The title and text are parsed as optional, so that a row can be left empty.
     fieldsOf: () => ({
-      title: field.parsedBy(pastResolutionTextFields.title, optionalText(240)),
-      text: field.parsedBy(pastResolutionTextFields.text, optionalText(20_000)),
+      title: field.withSchema(pastResolutionTextFields.title, optionalText(240)),
+      text: field.withSchema(pastResolutionTextFields.text, optionalText(20_000)),
       ...followUpFields,
     }),
   }),
@@ -64,9 +64,9 @@ type FollowUp = {who?: string | null | undefined; dueOn?: Day | null | undefined
  * form's row.
  */
 export const validatePastResolutionTask = ({who, dueOn}: FollowUp, heldOn: Day | undefined, suffix = '') => [
-  ...(dueOn && who === null ? [problemAt(`who${suffix}`, 'pastMeeting.problem.whose')] : []),
+  ...(dueOn && who === null ? [buildFieldError(`who${suffix}`, 'pastMeeting.problem.whose')] : []),
   ...(dueOn && heldOn && dueOn < heldOn
-    ? [problemAt(`dueOn${suffix}`, 'resolution.problem.dueBefore', {day: heldOn})]
+    ? [buildFieldError(`dueOn${suffix}`, 'resolution.problem.dueBefore', {day: heldOn})]
     : []),
 ]
 
@@ -75,7 +75,7 @@ export const validatePastResolutions = ({resolutions = [], doneOn}: Partial<Past
     .filter(({title, text, who, dueOn}) => title || text || who || dueOn)
     .flatMap((row) => [
       ...(['title', 'text'] as const).flatMap((name) =>
-        row[name] === null ? [problemAt(`${name}-${row.key}`, 'form.required')] : [],
+        row[name] === null ? [buildFieldError(`${name}-${row.key}`, 'form.required')] : [],
       ),
       ...validatePastResolutionTask(row, doneOn, `-${row.key}`),
     ])

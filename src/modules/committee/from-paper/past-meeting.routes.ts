@@ -13,11 +13,11 @@ import {
   type Routes,
   withdrawalForm,
 } from '#web'
-import {choices, problemAt} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema} from '#web/fields'
 import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
-import {agendaItemForms, agendaItemRoute} from '../agenda/item-reading.ts'
-import {taskOwnerWidgets} from '../assignment/owner.ts'
-import {chairPower} from '../committee/chair.ts'
+import {agendaItemRoute, createAgendaItemFormGroup} from '../agenda/item-reading.ts'
+import {buildTaskOwnerWidgets} from '../assignment/owner.ts'
+import {buildChairSigningPolicy} from '../committee/chair.ts'
 import {loadEditableCommittee} from '../committee/committee.routes.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
 import {listPermittedCommittees} from '../meeting/meeting.store.ts'
@@ -42,11 +42,12 @@ import {
   validatePastResolutionTask,
 } from './past-meeting.fields.ts'
 import {addPaperResolution, correctPaperResolution} from './past-resolution.actions.ts'
-import {maxImportedResolutions, resolutionImportForm, resolutionImportPath} from './resolution-import.ts'
+import {maxImportedResolutions, resolutionImportFormat, resolutionImportPath} from './resolution-import.ts'
 import {setMeetingSecrecy} from './secrecy.actions.ts'
 
 const meetingRoute = meetingPath(':id')
-const openItemsField = (ids: readonly string[]) => field.custom({kind: 'checkboxes', optional: true}, choices(ids))
+const openItemsField = (ids: readonly string[]) =>
+  field.custom({kind: 'checkboxes', optional: true}, multipleChoiceSchema(ids))
 
 /**
  * Registers the forms for past meetings. Call this before registering the routes of a single meeting, whose `:id` would
@@ -64,7 +65,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
       const chosen = committees.find(({id}) => id === (state.body.committeeId ?? query.committee))
       const meant = chosen ? [chosen] : committees
       const typing = {...deps, actor: state.caller.actor}
-      const power = chairPower(typing, pluckIds(meant), meant[0]?.unitId ?? null)
+      const power = buildChairSigningPolicy(typing, pluckIds(meant), meant[0]?.unitId ?? null)
       const {suggestions = [], initial} = await signerWidget(typing, power, state.body.doneOn)
       return {
         committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))},
@@ -94,7 +95,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     path: `${meetingRoute}/resolutions/new`,
     requireOpen: assertMeetingFromPaper,
     fields: pastResolutionFields,
-    widgets: async ({unitId}) => ({who: (await taskOwnerWidgets(deps.db, unitId)).who}),
+    widgets: async ({unitId}) => ({who: (await buildTaskOwnerWidgets(deps.db, unitId)).who}),
     check: (input, {heldOn}) => validatePastResolutionTask(input, heldOn),
     run: async (tx, {id}, input) => addPaperResolution(tx, await lockPastMeeting(tx, id, null), input),
   })
@@ -121,7 +122,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     }),
     version: (row) => row.version,
     check: ({secret, openIds = []}) =>
-      secret === false && openIds.length > 0 ? [problemAt('secret', 'pastMeeting.problem.unmarked')] : [],
+      secret === false && openIds.length > 0 ? [buildFieldError('secret', 'pastMeeting.problem.unmarked')] : [],
     run: (tx, {id}, input, {version}) => setMeetingSecrecy(tx, deps, id, {...input, version}),
   })
   form('withdrawal', {
@@ -130,7 +131,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     page: () => ({grave: true}),
     redirect: () => meetingsPath,
   })
-  agendaItemForms(
+  createAgendaItemFormGroup(
     router,
     deps,
     'pastMeeting',
@@ -173,6 +174,6 @@ export function resolutionImportRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${path}/example.xlsx`, async (ctx) => {
     await load(ctx)
-    await sendExampleWorkbook(ctx, 'pastMeeting.field.file', resolutionImportForm.columns)
+    await sendExampleWorkbook(ctx, 'pastMeeting.field.file', resolutionImportFormat.columns)
   })
 }

@@ -4,17 +4,17 @@
 import type {Caller, Deps, Tx} from '#core'
 import {invalidField} from '#lib'
 import {
-  differingFields,
   type ImportHandler,
   type ImportParameters,
+  listDifferingFields,
   type RowCheckResult,
   readAllRowsOrReject,
 } from '#services/imports'
 import {rowSchema} from '#web'
-import {zodProblems} from '#web/fields'
+import {zodErrorToFieldErrors} from '#web/fields'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners} from '../assignment/assignment.actions.ts'
-import {hasLinkedOwner} from '../assignment/assignment.ts'
+import {isOwnerKnownUnitOrOfficial} from '../assignment/assignment.ts'
 import {createTaskOwnersResolver, isSameOwner, type TaskOwnersResolver} from '../assignment/owner.ts'
 import {lockEditableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
@@ -27,7 +27,7 @@ import {addPastMeeting} from './past-meeting.actions.ts'
 import {addPaperResolution} from './past-resolution.actions.ts'
 import {
   type ResolutionRow,
-  resolutionImportForm,
+  resolutionImportFormat,
   resolutionImportPath,
   resolutionRowFields,
   validateResolutionRow,
@@ -79,10 +79,10 @@ async function addRow(
   const rows = (await listResolutionTasks(tx.db, id)).filter((task) => task.what === what)
   const rowsOfOwners = owners.map((owner) => rows.find((task) => task.who === row.who || isSameOwner(task, owner)))
   const [stored] = rowsOfOwners
-  if (stored && rowsOfOwners.every(Boolean)) return {known: differingFields({dueOn}, stored)}
+  if (stored && rowsOfOwners.every(Boolean)) return {known: listDifferingFields({dueOn}, stored)}
   const {committeeId, unitId} = meeting
   await assignTaskToOwners(tx, {resolutionId: id, committeeId, unitId, itemId, what, dueOn}, owners)
-  const name = owners.flatMap((owner) => (hasLinkedOwner(owner) ? [] : owner.who)).join(', ')
+  const name = owners.flatMap((owner) => (isOwnerKnownUnitOrOfficial(owner) ? [] : owner.who)).join(', ')
   if (name === '') return {data: id}
   return {data: id, outside: problems[0]?.message ?? {key: 'pastMeeting.problem.noOwner', values: {name}}}
 }
@@ -91,7 +91,7 @@ async function addRow(
  * Builds the handler that imports a committee's outstanding resolutions from a spreadsheet.
  * @throws Refusal not-found, forbidden
  */
-export async function resolutionsIntake(
+export async function buildResolutionsImport(
   deps: Deps,
   {ability}: Caller,
   about: ImportParameters,
@@ -100,14 +100,14 @@ export async function resolutionsIntake(
   return {
     office: {area: 'committee', unitId},
     from: {label: 'pastMeeting.form.import.title', href: resolutionImportPath(id)},
-    form: resolutionImportForm,
+    form: resolutionImportFormat,
     atOnce: true,
     async take(tx, _, table) {
       const committee = await lockEditableCommittee(tx, id)
       const findOwners = await createTaskOwnersResolver(tx.db, unitId)
-      const ids = await readAllRowsOrReject(table, resolutionImportForm.columns, async (values) => {
+      const ids = await readAllRowsOrReject(table, resolutionImportFormat.columns, async (values) => {
         const {data: row, error} = resolutionRow.safeParse(values)
-        if (!row) return {problems: zodProblems(error)}
+        if (!row) return {problems: zodErrorToFieldErrors(error)}
         return addRow(tx, await findOrAddMeeting(tx, deps, committee, row), row, findOwners)
       })
       const values = {resolutions: new Set(ids).size, tasks: ids.length}

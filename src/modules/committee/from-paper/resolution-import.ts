@@ -1,9 +1,9 @@
 // The spreadsheet format for importing resolutions that are still to be carried out, with one row for each task.
 import {z} from 'zod'
-import type {TableForm} from '#lib/tables'
+import type {ImportTableDefinition} from '#lib/tables'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {committeePath} from '../committee/committee.ts'
 import {meetingYearOf} from '../meeting/meeting.ts'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
@@ -13,7 +13,7 @@ export const resolutionImportPath = (committeeId: string): string => `${committe
 
 export const maxImportedResolutions = 300
 
-export const resolutionImportForm: TableForm = {
+export const resolutionImportFormat: ImportTableDefinition = {
   name: 'committee-resolutions',
   maxRows: maxImportedResolutions,
   columns: [
@@ -37,7 +37,7 @@ export const resolutionImportForm: TableForm = {
 const number = field.text(40)
 
 export const resolutionRowFields = {
-  number: field.parsedBy(
+  number: field.withSchema(
     number,
     number.schema
       .transform((text) => arabicDigits(text).replace(/ครั้งที่|\s/g, ''))
@@ -55,7 +55,7 @@ export function validateResolutionRow(row: Partial<ResolutionRow>) {
   const year = meetingYearOf(row.doneOn)
   const isOfYear = String(year).endsWith(row.number?.split('/')[1] ?? '')
   return [
-    ...(isOfYear ? [] : [problemAt('number', 'pastMeeting.problem.number', {year})]),
+    ...(isOfYear ? [] : [buildFieldError('number', 'pastMeeting.problem.number', {year})]),
     ...validatePastResolutionTask(row, row.doneOn),
   ]
 }

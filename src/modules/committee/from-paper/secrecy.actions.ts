@@ -1,7 +1,7 @@
 // Sets or clears the flag that says a meeting recorded from paper includes secret matters.
 import type {Deps, Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
-import {sealFiles} from '#services/files'
+import {encryptRecordFiles} from '#services/files'
 import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
@@ -27,6 +27,6 @@ export async function setMeetingSecrecy(
     // this item's readers may not see.
     if (secrecy !== item.secrecy) await agendaItems.change(tx, item, {secrecy})
   }
-  if (secret) await sealFiles(tx, keys, {subject: meetingSubject, subjectId: id, unitId: row.unitId})
+  if (secret) await encryptRecordFiles(tx, keys, {subject: meetingSubject, subjectId: id, unitId: row.unitId})
   await invalidateAllAbilities(tx)
 }

@@ -2,7 +2,7 @@
 
 import {type Reader, translator} from '#core'
 import {type DocumentTemplate, markWithheld, type NamedEntity, unarchivedDocumentsQuery} from '#services/documents'
-import {currentFiles, type FileTable, filesOfRecords, fileTitleOrName} from '#services/files'
+import {type FileTable, filesOfRecords, fileTitleOrName, listLatestFileVersions} from '#services/files'
 import {formatDay, prefixWithLabel} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {
@@ -10,11 +10,11 @@ import {
   agendaItemSubject,
   agendaParts,
   agendaSecrecyLevels,
-  enclosureNumber,
+  formatEnclosureNumber,
   numberAgendaItems,
 } from '../agenda/agenda-item.ts'
 import type {ItemCopyTable} from '../agenda/tables.ts'
-import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {type MeetingRow, meetingById} from './meeting.store.ts'
 import {meetingPath} from './meeting.ts'
@@ -57,12 +57,12 @@ export const agendaTemplate: DocumentTemplate = {
       agendaItemSubject,
       items.map((item) => item.id),
     )
-    return {model: agendaSheet(row, items, currentFiles(files)), named: [toNamedCommittee(row)]}
+    return {model: agendaSheet(row, items, listLatestFileVersions(files)), named: [getMeetingCommitteeRef(row)]}
   },
   unkept: unarchivedDocumentsQuery('agenda', 'meeting', 'noticeSentOn'),
 }
 
-export const toNamedCommittee = ({committeeId, committeeName}: MeetingRow): NamedEntity => ({
+export const getMeetingCommitteeRef = ({committeeId, committeeName}: MeetingRow): NamedEntity => ({
   kind: 'Committee',
   id: committeeId,
   name: committeeName,
@@ -72,7 +72,7 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: 
   const numbers = numberAgendaItems(items)
   return {
     ...buildMeetingHeading(row),
-    title: `ระเบียบวาระการประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
+    title: `ระเบียบวาระการประชุม${prependSpaceIfAbbreviated(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
     secrecy: null,
@@ -102,7 +102,7 @@ const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, fi
   files
     .filter(({subjectId}) => subjectId === id)
     .map((file, at) => {
-      const label = `เอกสารประกอบ ${enclosureNumber({enclosureGaps}, number, at)} `
+      const label = `เอกสารประกอบ ${formatEnclosureNumber({enclosureGaps}, number, at)} `
       // An enclosure title that a user typed is written into the archived agenda, like the agenda item's title. The
       // archive then still shows what was sent if the title is corrected later.
       if (file.title && !file.sealed) return markWithheld(id, label + file.title)
@@ -150,7 +150,7 @@ type SecretEnclosureData = {row: MeetingRow; item: AgendaItemTable; number: stri
 export function buildSecretEnclosureSheet({row, item, number, copies}: SecretEnclosureData) {
   return {
     ...buildMeetingHeading(row),
-    title: `เอกสารประกอบวาระที่ ${number} การประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
+    title: `เอกสารประกอบวาระที่ ${number} การประชุม${prependSpaceIfAbbreviated(row.committeeName)}`,
     crumbs: [],
     back: agendaItemPath(item),
     secrecy: thai(`agenda.secrecy.${item.secrecy}`),

@@ -1,6 +1,6 @@
 // ใบลงชื่อผู้มาประชุม: the attendance sheet, with a line for each person called to the meeting.
 import {translator} from '#core'
-import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import type {MeetingReplyTable} from '../tables.ts'
 import {buildMeetingHeading} from './agenda.paper.ts'
 import type {MeetingRow} from './meeting.store.ts'
@@ -11,7 +11,7 @@ const thai = translator('th')
 
 type AttendanceSheetData = {row: MeetingRow; seats: readonly Seat[]; replies: readonly MeetingReplyTable[]}
 
-export function attendanceSheet({row, seats, replies}: AttendanceSheetData) {
+export function buildAttendanceSheet({row, seats, replies}: AttendanceSheetData) {
   const substituteOf = (seat: Seat) => replies.find(({memberId}) => memberId === seat.id)?.substitute ?? null
   const seatList = (heading: string, own: Seat[]) => ({
     heading,
@@ -25,7 +25,7 @@ export function attendanceSheet({row, seats, replies}: AttendanceSheetData) {
     }),
   })
   return {
-    title: `ใบลงชื่อผู้มาประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
+    title: `ใบลงชื่อผู้มาประชุม${prependSpaceIfAbbreviated(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
     ...buildMeetingHeading(row),

@@ -6,7 +6,7 @@ import {formModel} from '#web'
 
 type InstantButtonOptions = {action: string; label: string; hidden?: Record<string, string>; main?: boolean}
 
-export const instantButton = ({action, label, hidden = {}, main}: InstantButtonOptions, t: Translate) => ({
+export const buildOneClickButton = ({action, label, hidden = {}, main}: InstantButtonOptions, t: Translate) => ({
   action,
   label,
   main: main ?? false,

@@ -6,21 +6,27 @@ import {invalidField, orNotFound} from '#lib'
 import {loadOfficeNames} from '#services/approvals'
 import {
   archiveIssuedDocument,
+  buildBodyFromStandardWording,
   type DocumentBody,
   type DocumentTemplate,
-  shippedBody,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
-import {formatSecretariatName, spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
-import {buildMeetingHeading, highestSecrecyLabel, toNamedCommittee} from './agenda.paper.ts'
+import {buildMeetingHeading, getMeetingCommitteeRef, highestSecrecyLabel} from './agenda.paper.ts'
 import {type MeetingRow, meetingById, meetings} from './meeting.store.ts'
-import {awaitsLetterNumber, invitationPath, lastNoticeDay, meetingPath, meetingRecord} from './meeting.ts'
+import {
+  calculateMeetingNoticeDeadline,
+  invitationPath,
+  isPostponementLetterPending,
+  meetingPath,
+  toMeetingRecordRef,
+} from './meeting.ts'
 
 export const invitationTemplate: DocumentTemplate = {
   name: 'invitation',
@@ -37,12 +43,12 @@ export const invitationTemplate: DocumentTemplate = {
     )
     const {document, wording} = invitationBody(row)
     const sheet = invitationSheet(row, office, highestSecrecyLabel(await listAllAgendaItems(db, id)), document)
-    return {model: {...sheet, signerName}, wording, named: [toNamedCommittee(row)]}
+    return {model: {...sheet, signerName}, wording, named: [getMeetingCommitteeRef(row)]}
   },
   async requireAuthor(_, db, {ability}, id) {
     const row = await meetings.require(db, ability, id, 'edit')
-    const stage = row.state === 'draft' ? 'draft' : awaitsLetterNumber(row) ? 'unsigned' : 'frozen'
-    return {record: meetingRecord(row), href: invitationPath(id), stage}
+    const stage = row.state === 'draft' ? 'draft' : isPostponementLetterPending(row) ? 'unsigned' : 'frozen'
+    return {record: toMeetingRecordRef(row), href: invitationPath(id), stage}
   },
   recordNumber: recordPostponementNumber,
   unkept: unarchivedDocumentsQuery('invitation', 'meeting', 'noticeSentOn'),
@@ -57,7 +63,7 @@ async function recordPostponementNumber(
 ): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', null)
   const law = committeeRequirementsOn(orNotFound(await meetingById(tx.db, id)).committeeKind, row.heldOn)
-  const last = lastNoticeDay(row.heldOn, law)
+  const last = calculateMeetingNoticeDeadline(row.heldOn, law)
   if (signedOn > row.heldOn) throw invalidField('signedOn', 'meeting.problem.sentAfter')
   // A letter signed after the legal deadline is rejected unless a reason for urgency is recorded. Once the meeting has
   // begun, that reason can no longer be added, so the late letter is accepted and the compliance rules report it.
@@ -77,15 +83,21 @@ function invitationBody(row: MeetingRow) {
   const {unitId, postponedFrom, postponeReason} = row
   const {nth, when, where} = buildMeetingHeading(row)
   const required = {
-    คณะกรรมการ: spaceBeforeAbbreviation(row.committeeName),
+    คณะกรรมการ: prependSpaceIfAbbreviated(row.committeeName),
     วันและเวลาประชุม: when,
     สถานที่ประชุม: where,
     องค์ประชุมเมื่อเรียกประชุมใหม่: isReconvenedInvitation(row) ? reducedQuorumText : '',
   }
   const optional = {ครั้งที่ประชุม: nth}
   if (postponedFrom === null)
-    return shippedBody({kind: 'meeting-invitation', unitId, shipped: shippedInvitation, required, optional})
-  return shippedBody({
+    return buildBodyFromStandardWording({
+      kind: 'meeting-invitation',
+      unitId,
+      shipped: shippedInvitation,
+      required,
+      optional,
+    })
+  return buildBodyFromStandardWording({
     kind: 'meeting-postponement',
     unitId,
     shipped: shippedPostponement,
@@ -99,7 +111,7 @@ const withoutBecause = (reason: string): string => reason.replace(/^(เนื�
 
 function invitationSheet(row: MeetingRow, office: string, secrecy: string | null, document: DocumentBody) {
   const {nth} = buildMeetingHeading(row)
-  const committee = spaceBeforeAbbreviation(row.committeeName)
+  const committee = prependSpaceIfAbbreviated(row.committeeName)
   return {
     title: `${row.postponedFrom === null ? 'ขอเชิญประชุม' : 'ขอเลื่อนการประชุม'}${committee} ${nth}`,
     crumbs: [],

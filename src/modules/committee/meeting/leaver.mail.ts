@@ -8,10 +8,10 @@ import {buildMeetingHeading} from './agenda.paper.ts'
 import {findMeetingCalendarEntry} from './meeting.calendar.ts'
 import type {MeetingRow} from './meeting.store.ts'
 import {isInquiryCommittee, meetingPath, meetingSubject} from './meeting.ts'
-import {meetingName} from './meeting-reading.ts'
+import {formatMeetingName} from './meeting-reading.ts'
 import {listSeatsOnDate, listUpcomingMeetingMails} from './seat.store.ts'
 
-export const releaseMailName = 'release'
+export const invitationWithdrawnMailName = 'release'
 
 const thai = translator('th')
 
@@ -51,7 +51,7 @@ export async function listDepartedInvitees(
  */
 export async function buildMailCalendarEntry(db: Reader, id: string) {
   const entry = await findMeetingCalendarEntry(db, id)
-  const releases = (await listMeetingMails(db, id)).filter(({paper}) => paper === releaseMailName).length
+  const releases = (await listMeetingMails(db, id)).filter(({paper}) => paper === invitationWithdrawnMailName).length
   return entry && {...entry, sequence: (entry.sequence ?? 0) + 2 * releases}
 }
 
@@ -59,13 +59,13 @@ export async function buildMailCalendarEntry(db: Reader, id: string) {
  * Builds the email that tells former members they need not attend, or null if there are none. It contains no more than
  * the calendar entry they already have, so their permissions are not checked.
  */
-export async function buildReleaseMail({db}: Deps, row: MeetingRow): Promise<OutgoingDocument | null> {
+export async function buildInvitationWithdrawnMail({db}: Deps, row: MeetingRow): Promise<OutgoingDocument | null> {
   if (row.state !== 'called' && row.state !== 'cancelled') return null
   const leavers = await listDepartedInvitees(db, row)
   if (leavers.length === 0) return null
   const label = thai('seatEnd.paper')
   return {
-    name: releaseMailName,
+    name: invitationWithdrawnMailName,
     label,
     edition: 1,
     unitId: row.unitId,
@@ -77,7 +77,7 @@ export async function buildReleaseMail({db}: Deps, row: MeetingRow): Promise<Out
       if (!entry) return null
       const {note: _, ...bare} = entry
       return {
-        subject: isInquiryCommittee(row) ? label : `${label} ${meetingName(row, thai)}`,
+        subject: isInquiryCommittee(row) ? label : `${label} ${formatMeetingName(row, thai)}`,
         text: `${buildMeetingHeading(row).when}\n${thai('seatEnd.text')}`,
         enclosures: [],
         entry: {...bare, status: 'cancelled', sequence: entry.sequence + 1},
@@ -91,7 +91,7 @@ export async function buildReleaseMail({db}: Deps, row: MeetingRow): Promise<Out
  * Lists tasks that ask the secretary to tell a former member not to attend, or to resend the invitation if that
  * member's seat was restored afterwards.
  */
-export const departedInviteeTasks: ReadTasks = async (deps, {ability}) => {
+export const loadFormerMemberNoticeTasks: ReadTasks = async (deps, {ability}) => {
   if (!isMailEnabled(deps)) return []
   const mails = await listUpcomingMeetingMails(deps.db, ability, deps.clock.today())
   const tasks: Task[] = []
@@ -104,8 +104,9 @@ export const departedInviteeTasks: ReadTasks = async (deps, {ability}) => {
     )
     const last = new Map(own.map(({accountId, paper}) => [accountId, paper]))
     const due = [...last].flatMap(([accountId, paper]) => {
-      if (paper === releaseMailName) return seated.has(accountId) && row.state === 'called' ? ['invitation'] : []
-      return paper === 'invitation' && !seated.has(accountId) ? [releaseMailName] : []
+      if (paper === invitationWithdrawnMailName)
+        return seated.has(accountId) && row.state === 'called' ? ['invitation'] : []
+      return paper === 'invitation' && !seated.has(accountId) ? [invitationWithdrawnMailName] : []
     })
     for (const paper of new Set(due))
       tasks.push({

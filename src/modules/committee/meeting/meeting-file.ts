@@ -1,8 +1,8 @@
 // Loads the data for a meeting's pages, limited to what the user may see, in a fixed number of queries.
 
 import type {Deps, Reader} from '#core'
-import {currentFiles, filesOfRecords, fileTitle, toFileView} from '#services/files'
-import type {PersonalReader} from '#web'
+import {filesOfRecords, listLatestFileVersions, readFileDisplayTitle, toFileView} from '#services/files'
+import type {PageReaderWithActor} from '#web'
 import {listAgendaItemPositions, listVisibleAgendaChanges, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {loadMinutesLinks} from '../agenda/minutes-link.store.ts'
@@ -11,17 +11,21 @@ import {listWithheldItems} from '../agenda/withheld-item.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {listMeetingResolutions} from '../resolution/resolution.store.ts'
 import {listMeetingAttendance} from '../room/attendance.store.ts'
-import {agendaProgress, hasReducedQuorum} from '../room/sitting.ts'
+import {findLastAndCurrentItemIds, hasReducedQuorum} from '../room/sitting.ts'
 import {listMeetingReplies, type MeetingRow} from './meeting.store.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
-export type MeetingFile = Awaited<ReturnType<typeof loadMeetingFile>>
+export type FullMeetingData = Awaited<ReturnType<typeof loadFullMeetingData>>
 
 /**
  * Loads the live state of a meeting: items, attendance, recusals and resolutions. Pages that follow a meeting poll it
  * every few seconds.
  */
-export async function loadLiveMeeting({db}: {db: Reader}, row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>) {
+export async function loadLiveMeeting(
+  {db}: {db: Reader},
+  row: MeetingRow,
+  {ability}: Pick<PageReaderWithActor, 'ability'>,
+) {
   const items = await listVisibleAgendaItems(db, ability, row.id)
   const ids = items.map(({id}) => id)
   const places = await listAgendaItemPositions(db, row.id)
@@ -31,7 +35,7 @@ export async function loadLiveMeeting({db}: {db: Reader}, row: MeetingRow, {abil
     row,
     items,
     numbers: numberAgendaItems(places),
-    ...agendaProgress(row, places),
+    ...findLastAndCurrentItemIds(row, places),
     isItemOpen: places.some(({state}) => state === 'open'),
     withheld: listWithheldItems({row, places, ability}, items),
     seats: await listSeatsOnDate(db, row.committeeId, row.heldOn, attendeeIds),
@@ -44,7 +48,11 @@ export async function loadLiveMeeting({db}: {db: Reader}, row: MeetingRow, {abil
 
 export type LiveMeeting = Awaited<ReturnType<typeof loadLiveMeeting>>
 
-export async function loadMeetingFile(deps: Pick<Deps, 'db' | 'keys'>, row: MeetingRow, reader: PersonalReader) {
+export async function loadFullMeetingData(
+  deps: Pick<Deps, 'db' | 'keys'>,
+  row: MeetingRow,
+  reader: PageReaderWithActor,
+) {
   const sitting = await loadLiveMeeting(deps, row, reader)
   const ids = sitting.items.map(({id}) => id)
   return {
@@ -52,10 +60,10 @@ export async function loadMeetingFile(deps: Pick<Deps, 'db' | 'keys'>, row: Meet
     replies: await listMeetingReplies(deps.db, row.id),
     changes: await listVisibleAgendaChanges(deps.db, reader.ability, row.id),
     minutesLinks: await loadMinutesLinks(deps.db, reader.ability, sitting.items),
-    files: currentFiles(await filesOfRecords(deps.db, agendaItemSubject, ids)).map((file) => ({
+    files: listLatestFileVersions(await filesOfRecords(deps.db, agendaItemSubject, ids)).map((file) => ({
       ...toFileView(deps, file, reader.t),
       itemId: file.subjectId,
-      title: fileTitle(deps, file),
+      title: readFileDisplayTitle(deps, file),
     })),
     pageLabels: await loadPackPageLabels(deps.db, row.id),
   }

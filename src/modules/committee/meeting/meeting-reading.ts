@@ -1,7 +1,7 @@
 // Helpers shared by all pages of a meeting.
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, orNotFound} from '#lib'
-import {type Ctx, idParam, type Option, type PersonalReader} from '#web'
+import {type Ctx, idParam, type Option, type PageReaderWithActor} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
@@ -10,7 +10,7 @@ export async function requireVisibleMeeting(ctx: Ctx, deps: Pick<Deps, 'db'>): P
   return orNotFound(await visibleMeeting(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-export const canEditMeeting = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>
+export const canEditMeeting = (row: MeetingRow, {ability}: Pick<PageReaderWithActor, 'ability'>): boolean =>
   can(ability, 'edit', meetingSubject, row)
 
 /** Loads the meeting whose ID is in the URL, and requires permission to edit it. */
@@ -20,15 +20,15 @@ export async function requireEditableMeeting(ctx: Ctx, deps: Pick<Deps, 'db'>): 
   return row
 }
 
-export const meetingName = ({committeeName, number, year}: MeetingRow, t: Translate): string =>
+export const formatMeetingName = ({committeeName, number, year}: MeetingRow, t: Translate): string =>
   t('meeting.named', {committee: committeeName, number, year})
 
 export const meetingCrumbs = (row: MeetingRow, t: Translate) => [
   {label: t('meeting.many'), href: meetingsPath},
-  {label: meetingName(row, t), href: meetingPath(row.id)},
+  {label: formatMeetingName(row, t), href: meetingPath(row.id)},
 ]
 
-export const seatOptions = (seats: readonly {id: string; name: string}[]): Option[] =>
+export const buildMemberSelectOptions = (seats: readonly {id: string; name: string}[]): Option[] =>
   seats.map(({id, name}) => ({value: id, label: name}))
 
 export const parseOptionalId = (value: unknown): string | null =>

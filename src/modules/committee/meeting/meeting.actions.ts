@@ -9,7 +9,7 @@ import {findLastMeetingNumber, findMeetingByNumber, lockCommitteeRow, meetings} 
 import {isMeetingOver, meetingYearOf} from './meeting.ts'
 
 /** The columns that say whether and how a meeting is held through electronic media. */
-export const electronicMeetingColumns = ({
+export const buildElectronicMeetingColumns = ({
   electronic,
   controls,
   link,
@@ -23,14 +23,14 @@ export const electronicMeetingColumns = ({
  * Rejects a video conference URL for a meeting that is not marked as electronic. Without this check, the URL would be
  * discarded silently.
  */
-export const validateMeetingLink = ({electronic, link}: Pick<MeetingInput, 'electronic' | 'link'>): Problem[] =>
+export const validateOnlineMeetingUrl = ({electronic, link}: Pick<MeetingInput, 'electronic' | 'link'>): Problem[] =>
   link && !electronic ? [{field: 'link', message: {key: 'meeting.problem.linkNotElectronic'}}] : []
 
 const timeAndPlaceColumns = (input: MeetingInput) => ({
   heldOn: input.heldOn,
   startsAt: input.startsAt,
   place: input.place,
-  ...electronicMeetingColumns(input),
+  ...buildElectronicMeetingColumns(input),
 })
 
 export const validateMeetingPlace = ({place, electronic}: Pick<MeetingInput, 'place' | 'electronic'>): Problem[] =>
@@ -48,7 +48,7 @@ export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<strin
   if (committee.closedOn !== null && committee.closedOn <= input.heldOn)
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
   const failed = input.recallOf === null ? null : await requireFailedMeeting(tx, input.recallOf, committee.id)
-  const problems = [...validateMeetingPlace(input), ...validateMeetingLink(input)]
+  const problems = [...validateMeetingPlace(input), ...validateOnlineMeetingUrl(input)]
   if (failed && input.heldOn <= failed.heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
   const year = meetingYearOf(input.heldOn)
@@ -91,7 +91,7 @@ async function addInitialAgendaItems(tx: Tx, row: MeetingTable): Promise<void> {
 export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {version: number}): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-  const problems = [...validateMeetingPlace(input), ...validateMeetingLink(input)]
+  const problems = [...validateMeetingPlace(input), ...validateOnlineMeetingUrl(input)]
   const year = meetingYearOf(input.heldOn)
   const typed = input.number ?? row.number
   // A meeting that moves to another year gets that year's next number, unless the user entered a new number.

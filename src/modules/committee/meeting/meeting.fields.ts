@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {field, type Input, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
-import {clockTimeSchema, electronicControls, meetingReplyAnswers} from './meeting.ts'
+import {clockTimeSchema, electronicMeetingSafeguards, meetingReplyAnswers} from './meeting.ts'
 
 const hourAndPlace = {
   startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, clockTimeSchema),
@@ -15,7 +15,7 @@ const isWebAddress = (text: string) => /^https?:$/.test(URL.parse(text)?.protoco
 
 const ifElectronic = {field: 'electronic', is: ['yes']}
 
-const link = field.parsedBy(
+const link = field.withSchema(
   field.text(2000, {help: 'meeting.field.linkHelp', optional: true, shownIf: ifElectronic}),
   optionalText(2000).refine((text) => text === null || isWebAddress(text), 'meeting.problem.link'),
 )
@@ -25,7 +25,7 @@ export const meetingFields = {
   heldOn: field.actDay(),
   ...hourAndPlace,
   electronic: field.checkbox({help: 'meeting.field.electronicHelp'}),
-  controls: field.checkboxes(electronicControls, 'meeting.control', {
+  controls: field.checkboxes(electronicMeetingSafeguards, 'meeting.control', {
     help: 'meeting.field.controlsHelp',
     optional: true,
     shownIf: ifElectronic,

@@ -7,21 +7,21 @@ import {findLastEditionNumber, loadIssuedEnclosure, renderEnclosure} from '#serv
 import {listAllAgendaItems, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {numberAgendaItems} from '../agenda/agenda-item.ts'
 import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
-import {minutesConfirmationStatus, sealOfMinutes} from '../minutes/minutes.paper.ts'
+import {loadMinutesAuditTrailSeal, minutesConfirmationStatus} from '../minutes/minutes.paper.ts'
 import {countMinutesReopenings, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {parseStoredMinutes} from '../minutes/minutes-document.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {buildMeetingHeading, highestSecrecyLabel, loadAgendaViewOptions} from './agenda.paper.ts'
-import {buildMailCalendarEntry, buildReleaseMail} from './leaver.mail.ts'
+import {buildInvitationWithdrawnMail, buildMailCalendarEntry} from './leaver.mail.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
-import {awaitsLetterNumber, isInquiryCommittee, meetingPath, meetingSubject} from './meeting.ts'
-import {meetingName} from './meeting-reading.ts'
+import {isInquiryCommittee, isPostponementLetterPending, meetingPath, meetingSubject} from './meeting.ts'
+import {formatMeetingName} from './meeting-reading.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
 const thai = translator('th')
 
-export const meetingMail: DispatchSource = {
+export const meetingEmailSource: DispatchSource = {
   async papers(deps, {ability}, id) {
     const row = await visibleMeeting(deps.db, ability, id)
     if (!row?.noticeSentOn || !can(ability, 'edit', meetingSubject, row)) return []
@@ -30,7 +30,7 @@ export const meetingMail: DispatchSource = {
     const forMembers = documents.flatMap((document) =>
       document ? {...document, unitId: row.unitId, back: meetingPath(id), recipients} : [],
     )
-    const release = await buildReleaseMail(deps, row)
+    const release = await buildInvitationWithdrawnMail(deps, row)
     return release ? [...forMembers, release] : forMembers
   },
 }
@@ -69,7 +69,7 @@ async function buildInvitationMail(deps: Deps, row: MeetingRow, sender: Ability)
     const {when} = buildMeetingHeading(row)
     const letters = isBare ? [] : isMarked ? ['agenda'] : ['invitation', 'agenda']
     return {
-      subject: isInquiryCommittee(row) ? label : `${label} ${meetingName(row, thai)}`,
+      subject: isInquiryCommittee(row) ? label : `${label} ${formatMeetingName(row, thai)}`,
       text: [when, entry.place && thai(entry.place.key, entry.place.values)].filter(Boolean).join('\n'),
       enclosures: await Promise.all(letters.map((kind) => loadIssuedEnclosure(deps, kind, id, reading))),
       entry,
@@ -78,7 +78,7 @@ async function buildInvitationMail(deps: Deps, row: MeetingRow, sender: Ability)
     }
   }
   const help = `dispatch.help.${isBare ? 'entry' : isMarked ? 'marked' : 'invitation'}`
-  const over = (state !== 'called' && state !== 'cancelled') || awaitsLetterNumber(row)
+  const over = (state !== 'called' && state !== 'cancelled') || isPostponementLetterPending(row)
   return {name: 'invitation', label, edition, over, help, contentFor}
 }
 
@@ -89,7 +89,7 @@ async function buildMinutesMail(deps: Deps, row: MeetingRow, sender: Ability): P
   if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'edit', minutesSubject, minutes)) return null
   const {document, state} = minutes
   const status = minutesConfirmationStatus(minutes)
-  const seal = () => sealOfMinutes(deps, minutes)
+  const seal = () => loadMinutesAuditTrailSeal(deps, minutes)
   const label = thai(`dispatch.paper.minutes.${state}`)
   async function contentFor(reader: Ability | null): Promise<DispatchContent | null> {
     if (reader && !(await visibleMinutes(db, reader, row.id))) return null
@@ -108,7 +108,7 @@ async function buildMinutesMail(deps: Deps, row: MeetingRow, sender: Ability): P
         withheldAfter: withheld,
       }
     })
-    const subject = `${label} ${meetingName(row, thai)}`
+    const subject = `${label} ${formatMeetingName(row, thai)}`
     const sheet = {
       ...confirmed,
       ...status,

@@ -1,31 +1,31 @@
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {lineMessagePath} from '#services/notifications'
 import {formatDay} from '#thai'
-import {buildStageProgress, callout, fact, type PageReader, type Panel, type PersonalReader} from '#web'
+import {buildStageProgress, callout, fact, type PageReader, type PageReaderWithActor, type Panel} from '#web'
 import {buildAgendaSections} from '../agenda/agenda.page.ts'
 import type {AgendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {agendaChangeMessage, changedAgendaItemPath} from '../agenda/agenda-change.ts'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
-import {unreturnedCopiesNotice} from '../agenda/item-copy.page.ts'
+import {buildUnreturnedCopiesNotice} from '../agenda/item-copy.page.ts'
 import type {UnreturnedCopy} from '../agenda/item-copy.store.ts'
-import {goToPageForm} from '../agenda/pack-page.ts'
+import {buildGoToPageForm} from '../agenda/pack-page.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {packPath} from '../pack/pack.ts'
 import {canRecordProceedings, isPastAndUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {MeetingReplyTable, MeetingTable, MinutesTable} from '../tables.ts'
-import {instantButton} from './instant-button.ts'
+import {buildOneClickButton} from './instant-button.ts'
 import {
+  calculateMeetingNoticeDeadline,
   isMeetingFromPaper,
   isMeetingOver,
-  lastNoticeDay,
   lastReconveningDate,
   meetingPath,
   meetingsPath,
   roomPath,
 } from './meeting.ts'
-import type {MeetingFile} from './meeting-file.ts'
-import {canEditMeeting, meetingCrumbs, meetingName} from './meeting-reading.ts'
+import type {FullMeetingData} from './meeting-file.ts'
+import {canEditMeeting, formatMeetingName, meetingCrumbs} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 import {buildLiveStatus} from './now.page.ts'
 import type {Seat} from './seat.store.ts'
@@ -54,7 +54,7 @@ function meetingStages(
 }
 
 type MeetingPageData = {
-  file: MeetingFile
+  file: FullMeetingData
   /** The meeting's minutes, or null until the meeting is over and the user may read them. */
   minutes: MinutesTable | null
   /** Earlier minutes that items of this meeting were to confirm. */
@@ -72,7 +72,7 @@ const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} a
 
 export function meetingPage(
   {file, minutes, unconfirmed, out, unsent, unseen, panels, history}: MeetingPageData,
-  reader: PersonalReader,
+  reader: PageReaderWithActor,
 ) {
   const {row, seats, replies, changes} = file
   const {t} = reader
@@ -94,7 +94,7 @@ export function meetingPage(
     first && isCalled && !canEdit ? {href: agendaItemPath(first), label: t('pack.read'), icon: 'eye'} : null
   const crumbs = meetingCrumbs(row, t)
   return {
-    title: meetingName(row, t),
+    title: formatMeetingName(row, t),
     crumbs: crumbs.map((crumb, at) => (at === crumbs.length - 1 ? {...crumb, href: null} : crumb)),
     badge: meetingBadge(row, t),
     lead: isPast
@@ -105,14 +105,16 @@ export function meetingPage(
       ...buildNotices(file, canEdit, reader),
       ...(unsent.length > 0 ? [{tone: 'attention', title: null, text: null, items: unsent}] : []),
       ...(begins ? [callout('info', t('minutes.begin.what'))] : []),
-      ...(out.length > 0 ? [unreturnedCopiesNotice(out, t)] : []),
+      ...(out.length > 0 ? [buildUnreturnedCopiesNotice(out, t)] : []),
     ],
     main: minutes
       ? {href: minutesPath(row.id), label: t('minutes.link'), icon: 'file'}
       : canEdit
         ? mainAction(row, path, reader)
         : readAction,
-    begin: begins ? instantButton({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
+    begin: begins
+      ? buildOneClickButton({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t)
+      : null,
     menu: isPast
       ? buildPaperMeetingMenu(path, canEdit, t)
       : buildMenu(row, path, canEdit, minutes?.state !== 'confirmed', reader),
@@ -125,12 +127,12 @@ export function meetingPage(
     unseen,
     reading:
       first && !isPast ? {first: agendaItemPath(first), pack: packPath(row.id), isMain: readAction !== null} : null,
-    goToPage: goToPageForm(row.id, file.pageLabels),
+    goToPage: buildGoToPageForm(row.id, file.pageLabels),
     agenda: buildAgendaSections(file, unconfirmed, canEdit, reader),
     facts: buildMeetingDetails(file, reader),
     members: seats.map((seat) => buildMemberRow(seat, replies, canRecordReply(seat) ? replyLink : null, t)),
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -138,7 +140,7 @@ export function meetingPage(
  * Returns the first agenda item that has something to read: text, an enclosure, or minutes to confirm. If every item
  * has only a title, returns the first item.
  */
-function firstItemToRead({items, files, minutesLinks}: MeetingFile) {
+function firstItemToRead({items, files, minutesLinks}: FullMeetingData) {
   const current = items.filter(({state}) => state !== 'withdrawn')
   const withContent = current.find(
     ({id, proposal, background}) =>
@@ -147,7 +149,7 @@ function firstItemToRead({items, files, minutesLinks}: MeetingFile) {
   return withContent ?? current[0]
 }
 
-function buildMeetingDetails({row}: MeetingFile, {t}: PersonalReader) {
+function buildMeetingDetails({row}: FullMeetingData, {t}: PageReaderWithActor) {
   const day = (of: string | null) => (of === null ? null : t('meeting.onDay', {day: of}))
   return [
     fact(
@@ -163,12 +165,12 @@ function buildMeetingDetails({row}: MeetingFile, {t}: PersonalReader) {
   ]
 }
 
-function buildNotices({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalReader) {
+function buildNotices({row}: FullMeetingData, canEdit: boolean, {today, t}: PageReaderWithActor) {
   const law = committeeRequirementsOn(row.committeeKind, row.heldOn)
   const notice = (tone: string, title: string, text: string | null) => callout(tone, title, text)
   if (row.secret) return [notice('info', t('pastMeeting.field.secret'), t('pastMeeting.form.secrecy.lead'))]
   if (row.state === 'draft' && canEdit) {
-    const last = lastNoticeDay(row.heldOn, law)
+    const last = calculateMeetingNoticeDeadline(row.heldOn, law)
     const late = today > last
     return [
       notice(
@@ -193,7 +195,7 @@ function buildNotices({row}: MeetingFile, canEdit: boolean, {today, t}: Personal
 }
 
 /** Returns the page's main button, which leads to the secretary's next step. */
-function mainAction(row: MeetingFile['row'], path: string, {today, t}: PersonalReader) {
+function mainAction(row: FullMeetingData['row'], path: string, {today, t}: PageReaderWithActor) {
   const {id, state} = row
   if (isMeetingFromPaper(row))
     return {href: `${path}/resolutions/new`, label: t('pastMeeting.form.resolution.title'), icon: 'plus'}
@@ -205,7 +207,7 @@ function mainAction(row: MeetingFile['row'], path: string, {today, t}: PersonalR
   return null
 }
 
-const buildPaperMeetingMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
+const buildPaperMeetingMenu = (path: string, canEdit: boolean, t: PageReaderWithActor['t']) =>
   canEdit
     ? [
         {label: t('pastMeeting.form.place.title'), href: `${path}/place`, icon: 'pencil'},
@@ -215,11 +217,11 @@ const buildPaperMeetingMenu = (path: string, canEdit: boolean, t: PersonalReader
     : []
 
 function buildMenu(
-  row: MeetingFile['row'],
+  row: FullMeetingData['row'],
   path: string,
   canEdit: boolean,
   corrects: boolean,
-  {today, t}: PersonalReader,
+  {today, t}: PageReaderWithActor,
 ) {
   const {id, state, heldOn, electronic} = row
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
@@ -259,9 +261,9 @@ function buildMenu(
 function buildReplyButtons(
   seat: Seat,
   replies: readonly MeetingReplyTable[],
-  row: MeetingFile['row'],
+  row: FullMeetingData['row'],
   isMain: boolean,
-  t: PersonalReader['t'],
+  t: PageReaderWithActor['t'],
 ) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const action = `${meetingPath(row.id)}/members/${seat.id}/reply`
@@ -274,7 +276,10 @@ function buildReplyButtons(
     attends:
       reply?.answer === 'attends'
         ? null
-        : instantButton({action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: isMain}, t),
+        : buildOneClickButton(
+            {action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: isMain},
+            t,
+          ),
     other: action,
     absences: absences.map((answer) => ({label: t(`meeting.answer.${answer}`), href: `${action}?answer=${answer}`})),
   }
@@ -286,7 +291,7 @@ function buildMemberRow(
   seat: Seat,
   replies: readonly MeetingReplyTable[],
   replyLink: ReplyLink | null,
-  t: PersonalReader['t'],
+  t: PageReaderWithActor['t'],
 ) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   return {

@@ -2,15 +2,15 @@
 import {canSome, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound, readJson} from '#lib'
 import {
-  draftCallout,
-  duplicateNumberQuestions,
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
   originalFields,
   showDocument,
   showIssuedDocument,
   signerNote,
 } from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {
   buildTranslatedOptions,
   type Ctx,
@@ -23,16 +23,16 @@ import {
   redirectAfterChange,
   show,
 } from '#web'
-import {agendaChangesNotice} from '../agenda/agenda-change.page.ts'
+import {buildAgendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
-import {enclosuresNotice, listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
+import {buildEnclosureProblemsNotice, listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
 import {listUnreturnedCopies} from '../agenda/item-copy.store.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
-import {minutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
+import {listMinutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
 import {deferUndecidedItems} from '../room/room.actions.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {agendaTemplate, loadAgendaViewOptions} from './agenda.paper.ts'
-import {attendanceSheet} from './attendance.paper.ts'
+import {buildAttendanceSheet} from './attendance.paper.ts'
 import {invitationTemplate} from './invitation.paper.ts'
 import {cancelMeeting, changeMeeting, planMeeting} from './meeting.actions.ts'
 import {
@@ -48,23 +48,23 @@ import {
   listMeetingReplies,
   listPermittedCommittees,
   listUpcomingMeetings,
+  listYearsWithMeetings,
   type MeetingRow,
   meetingsPageSize,
-  meetingYears,
   visibleMeeting,
   visibleMeetings,
 } from './meeting.store.ts'
 import {
+  calculateMeetingNoticeDeadline,
   invitationPath,
   isMeetingOver,
-  lastNoticeDay,
   lastReconveningDate,
   meetingPath,
   meetingReplyAnswers,
   meetingSubject,
   meetingsPath,
 } from './meeting.ts'
-import {loadLiveMeeting, loadMeetingFile} from './meeting-file.ts'
+import {loadFullMeetingData, loadLiveMeeting} from './meeting-file.ts'
 import {
   canEditMeeting,
   meetingCrumbs,
@@ -73,8 +73,8 @@ import {
   requireVisibleMeeting,
 } from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
-import {meetingsSource} from './meetings.source.ts'
-import {noticeCorrection, postponeMeeting, replyToNotice, sendMeetingNotice} from './notice.actions.ts'
+import {buildMeetingListSource} from './meetings.source.ts'
+import {meetingNoticeCorrection, postponeMeeting, replyToNotice, sendMeetingNotice} from './notice.actions.ts'
 import {liveMeetingPage} from './now.page.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
@@ -154,14 +154,17 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireDraft,
     fields: {...meetingNoticeFields, ...originalFields},
     questions: ({id}, {letter, sentOn}) =>
-      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
     widgets: (row) => (row.recallOf === null || committeeRulesFor(row).decidesDisputes ? {recallStated: null} : {}),
     values: ({heldOn}) => (heldOn < deps.clock.today() ? {} : {sentOn: deps.clock.today()}),
     version: (row) => row.version,
-    lead: (row) => ({days: committeeRulesFor(row).noticeDays, last: lastNoticeDay(row.heldOn, committeeRulesFor(row))}),
+    lead: (row) => ({
+      days: committeeRulesFor(row).noticeDays,
+      last: calculateMeetingNoticeDeadline(row.heldOn, committeeRulesFor(row)),
+    }),
     async page({id}, t, {state}) {
-      const draft = draftCallout(t, invitationTemplate.name, id, invitationPath(id))
-      const enclosures = await enclosuresNotice(deps, state.caller.ability, id, t)
+      const draft = buildDraftLinksNotice(t, invitationTemplate.name, id, invitationPath(id))
+      const enclosures = await buildEnclosureProblemsNotice(deps, state.caller.ability, id, t)
       return {callout: enclosures ? {...enclosures, items: [...enclosures.items, ...draft.items]} : draft}
     },
     run: (tx, {id}, input, {version}) => sendMeetingNotice(tx, deps, id, {...input, version}),
@@ -202,7 +205,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...postponementFields, ...originalFields},
     questions: ({id}, {letter, sentOn}) =>
-      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
     values: ({startsAt, place}) => ({startsAt, place, sentOn: deps.clock.today()}),
     version: (row) => row.version,
     lead: (row) => ({days: committeeRulesFor(row).noticeDays}),
@@ -215,7 +218,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
   })
   form('correction', {
     path: `${meetingRoute}/correction`,
-    ...correctionForm(deps, noticeCorrection),
+    ...correctionForm(deps, meetingNoticeCorrection),
     fields: noticeCorrectionFields,
     // The page requires these fields. Only API clients may omit them.
     widgets: () => ({letter: {optional: false}, sentOn: {optional: false}, manner: {optional: false}}),
@@ -286,7 +289,9 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
     ...(params.committeeId ? {committeeId: params.committeeId} : {}),
     ...(params.year ? {year: params.year} : {}),
   }
-  const list = await arrangeList(ctx, meetingsSource(deps.db, reader, filter), {pageSize: meetingsPageSize})
+  const list = await applyListSortAndGrouping(ctx, buildMeetingListSource(deps.db, reader, filter), {
+    pageSize: meetingsPageSize,
+  })
   const rows = list.rows ?? (await visibleMeetings(deps.db, ability, {...filter, ...(day && id ? {day, id} : {})}))
   const read = {
     asked: params,
@@ -295,7 +300,7 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
     // Only the first page of the list shows the upcoming meetings.
     next: params.before || list.rows ? [] : await listUpcomingMeetings(deps.db, ability, today, 3),
     committees: await listPermittedCommittees(deps.db, ability, 'read'),
-    years: await meetingYears(deps.db, ability),
+    years: await listYearsWithMeetings(deps.db, ability),
   }
   const page = meetingsPage(read, reader)
   return list.complete({...page, committees: list.keptIn(page.committees), years: list.keptIn(page.years)})
@@ -305,10 +310,10 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await requireVisibleMeeting(ctx, deps)
   const reader = getPageReader(ctx, deps)
-  const file = await loadMeetingFile(deps, row, reader)
+  const file = await loadFullMeetingData(deps, row, reader)
   const read = {
     file,
-    unconfirmed: await minutesToConfirm(deps.db, reader.ability, file.items),
+    unconfirmed: await listMinutesToConfirm(deps.db, reader.ability, file.items),
     minutes: row.state === 'ended' ? ((await visibleMinutes(deps.db, reader.ability, row.id)) ?? null) : null,
     out:
       isMeetingOver(row) && canEditMeeting(row, reader)
@@ -318,7 +323,7 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
       !isMeetingOver(row) && canEditMeeting(row, reader)
         ? await listUnsentMinutesLinks(deps, file.items, reader.t)
         : [],
-    unseen: await agendaChangesNotice(deps, row, reader),
+    unseen: await buildAgendaChangesNotice(deps, row, reader),
     panels: await loadRecordPanels(deps, caller, {subject: meetingSubject, id: row.id}, lang),
     history: await loadTimeline(deps, caller, meetingSubject, row.id, lang, 5),
   }
@@ -356,7 +361,10 @@ async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {
 /** Warns the signer that the invitation is late, or that its enclosures lack minutes which are to be confirmed. */
 async function invitationWarnings(ctx: Ctx, deps: Deps, row: MeetingRow) {
   const {ability, today, t} = getPageReader(ctx, deps)
-  const values = {last: lastNoticeDay(row.heldOn, committeeRulesFor(row)), days: committeeRulesFor(row).noticeDays}
+  const values = {
+    last: calculateMeetingNoticeDeadline(row.heldOn, committeeRulesFor(row)),
+    days: committeeRulesFor(row).noticeDays,
+  }
   const items = (await listVisibleAgendaItems(deps.db, ability, row.id)).filter(({state}) => state !== 'withdrawn')
   const unsent = await listUnsentMinutesLinks(deps, items, translator('th'))
   return [
@@ -369,5 +377,5 @@ async function showAttendance(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await requireEditableMeeting(ctx, deps)
   const seats = await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)
   const replies = await listMeetingReplies(deps.db, row.id)
-  await showDocument(ctx, deps, 'committee/meeting/attendance', attendanceSheet({row, seats, replies}))
+  await showDocument(ctx, deps, 'committee/meeting/attendance', buildAttendanceSheet({row, seats, replies}))
 }

@@ -4,7 +4,7 @@ import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadMinutesConfirmationDates} from '../from-paper/past-meeting.store.ts'
-import {electronicControls, isActualEventTime, isMeetingFromPaper, meetingSubject} from './meeting.ts'
+import {electronicMeetingSafeguards, isActualEventTime, isMeetingFromPaper, meetingSubject} from './meeting.ts'
 import {
   findAffectedMeetingIds,
   type HeldMeeting,
@@ -12,10 +12,10 @@ import {
   listMeetingDates,
   loadPresentOrExcusedMembers,
 } from './meeting-facts.store.ts'
-import {meetingResolvingForm, minutesFormRuleId} from './resolving-forms.ts'
+import {findFormToFixMeetingBreach, minutesFormRuleId} from './resolving-forms.ts'
 import {meetingRuleTerms} from './shares.ts'
 
-export const meetingFacts: Subject = {
+export const meetingFactDefinitions: Subject = {
   name: 'meeting',
   label: {th: 'การประชุม', en: 'meeting'},
   facts: {
@@ -69,7 +69,7 @@ export const meetingFacts: Subject = {
     },
     electronicControlsMissing: {
       type: 'list',
-      valueKeys: Object.fromEntries(electronicControls.map((name) => [name, `meeting.control.${name}`])),
+      valueKeys: Object.fromEntries(electronicMeetingSafeguards.map((name) => [name, `meeting.control.${name}`])),
       label: {th: 'สิ่งที่ยังไม่ได้จัดให้มีในการประชุมผ่านสื่ออิเล็กทรอนิกส์', en: 'electronic controls that are missing'},
     },
   },
@@ -105,7 +105,7 @@ function electronicControlFacts({electronic, electronicControls: controls}: Held
   return {
     electronic: electronic === 1,
     procurementItem: electronic === 1 && !recordedControls.includes('no-procurement'),
-    electronicControlsMissing: electronicControls.filter(
+    electronicControlsMissing: electronicMeetingSafeguards.filter(
       (each) => each !== 'no-procurement' && !recordedControls.includes(each),
     ),
   }
@@ -113,7 +113,7 @@ function electronicControlFacts({electronic, electronicControls: controls}: Held
 
 /** Supplies the compliance rules with facts about meetings that were held. */
 export const meetingRuleSubject: RuleSubject = {
-  subject: meetingFacts,
+  subject: meetingFactDefinitions,
   record: meetingSubject,
   keeper: 'committee-secretary',
   async facts({db}, which, on = null) {
@@ -177,7 +177,7 @@ export const meetingRuleSubject: RuleSubject = {
       }
     })
   },
-  mend: meetingResolvingForm,
+  mend: findFormToFixMeetingBreach,
   mayMend: (ability, record) => can(ability, 'edit', meetingSubject, record),
   touchedBy: {hears: [meetingSubject, 'Minutes'], ids: findAffectedMeetingIds},
 }

@@ -177,7 +177,7 @@ export const visibleMeeting = (db: Reader, ability: Ability, id: string): Promis
     .executeTakeFirst()
 
 /** Years with meetings that the reader may see, the latest first. */
-export async function meetingYears(db: Reader, ability: Ability): Promise<number[]> {
+export async function listYearsWithMeetings(db: Reader, ability: Ability): Promise<number[]> {
   const rows = await db
     .selectFrom('meeting')
     .select('year')

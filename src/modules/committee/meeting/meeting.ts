@@ -1,7 +1,7 @@
 // The paths, statuses and legal deadlines of a committee's meeting.
 import {z} from 'zod'
 import {addDays, bangkokDay, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
-import type {CommitteeKindVersion} from '../committee/committee-kind.ts'
+import type {CommitteeRequirements} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
 
 export const meetingsPath = '/meetings'
@@ -13,15 +13,16 @@ export const roomPath = (id: string): string => `${meetingPath(id)}/room`
 export const meetingSubject = 'Meeting'
 
 /** Returns the reference to a meeting under which changes to its letters are logged in the audit trail. */
-export const meetingRecord = ({id, unitId}: Pick<MeetingTable, 'id' | 'unitId'>) => ({
+export const toMeetingRecordRef = ({id, unitId}: Pick<MeetingTable, 'id' | 'unitId'>) => ({
   subject: meetingSubject,
   subjectId: id,
   unitId,
 })
 
 /** Whether the meeting was postponed by a letter that still has to be signed and numbered. */
-export const awaitsLetterNumber = (row: Pick<MeetingTable, 'state' | 'noticeLetter' | 'postponedFrom'>): boolean =>
-  row.state === 'called' && row.postponedFrom !== null && row.noticeLetter === null
+export const isPostponementLetterPending = (
+  row: Pick<MeetingTable, 'state' | 'noticeLetter' | 'postponedFrom'>,
+): boolean => row.state === 'called' && row.postponedFrom !== null && row.noticeLetter === null
 
 export const meetingTones = {
   draft: 'neutral',
@@ -36,7 +37,14 @@ export const meetingTones = {
  * The controls that the law requires of an electronic meeting (EM-01, EM-02). Their labels are the messages
  * `meeting.control.<control>`.
  */
-export const electronicControls = ['identity', 'voting', 'minutes', 'recording', 'traffic', 'no-procurement'] as const
+export const electronicMeetingSafeguards = [
+  'identity',
+  'voting',
+  'minutes',
+  'recording',
+  'traffic',
+  'no-procurement',
+] as const
 
 /** Parses a required time of day, in the formats that people usually type. */
 export const clockTimeSchema = z
@@ -66,11 +74,13 @@ export const meetingReplyAnswers = ['attends', 'cannot', 'substitute'] as const
 export const meetingYearOf = (day: Day): number => yearOf(day) + buddhistOffset
 
 /** Returns the last date on which the written notice of a meeting may be sent (s.80). */
-export const lastNoticeDay = (heldOn: Day, {noticeDays}: Pick<CommitteeKindVersion, 'noticeDays'>): Day =>
-  addDays(heldOn, -noticeDays)
+export const calculateMeetingNoticeDeadline = (
+  heldOn: Day,
+  {noticeDays}: Pick<CommitteeRequirements, 'noticeDays'>,
+): Day => addDays(heldOn, -noticeDays)
 
 /** Returns the last date on which a meeting that lacked a quorum can be reconvened with the reduced quorum (s.79). */
-export const lastReconveningDate = (failedOn: Day, {recallDays}: Pick<CommitteeKindVersion, 'recallDays'>): Day =>
+export const lastReconveningDate = (failedOn: Day, {recallDays}: Pick<CommitteeRequirements, 'recallDays'>): Day =>
   addDays(failedOn, recallDays)
 
 type ReconvenedMeeting = Pick<MeetingTable, 'heldOn' | 'recallStated'> & {failedOn: Day | null}
@@ -81,7 +91,7 @@ type ReconvenedMeeting = Pick<MeetingTable, 'heldOn' | 'recallStated'> & {failed
  */
 export const qualifiesForReducedQuorum = (
   {heldOn, recallStated, failedOn}: ReconvenedMeeting,
-  kind: Pick<CommitteeKindVersion, 'recallDays' | 'decidesDisputes'>,
+  kind: Pick<CommitteeRequirements, 'recallDays' | 'decidesDisputes'>,
 ): boolean =>
   failedOn !== null &&
   recallStated === 1 &&

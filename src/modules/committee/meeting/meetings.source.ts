@@ -5,7 +5,7 @@ import type {PageReader} from '#web'
 import {type MeetingListRow, visibleMeetings} from './meeting.store.ts'
 import {meetingBadge, meetingPlaceLabel} from './meetings.page.ts'
 
-export const meetingsSource = (
+export const buildMeetingListSource = (
   db: Reader,
   {ability, t}: PageReader,
   filter: {committeeId?: string; year?: number},

@@ -10,7 +10,7 @@ import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {interestDeclarationPath, isRecusalActive} from '../agenda/recusal.ts'
 import {isDeclarationRetractable, isRecusalDeclaredBy} from '../agenda/recusal-declaration.actions.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
-import {listDepartedInvitees, releaseMailName} from './leaver.mail.ts'
+import {invitationWithdrawnMailName, listDepartedInvitees} from './leaver.mail.ts'
 import {listMeetingReplies, type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingSubject} from './meeting.ts'
 import {canEditMeeting} from './meeting-reading.ts'
@@ -92,7 +92,7 @@ async function expectedAttendancePanel(deps: Deps, {ability}: Caller, row: Meeti
     leavers: leavers.map(({name}) => name).join(', ') || null,
     release:
       isMailEnabled(deps) && leavers.length > 0
-        ? dispatchPath({subject: meetingSubject, id: row.id}, releaseMailName)
+        ? dispatchPath({subject: meetingSubject, id: row.id}, invitationWithdrawnMailName)
         : null,
   }
   return {view: 'committee/meeting/_expected', model}

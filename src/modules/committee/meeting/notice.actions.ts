@@ -11,7 +11,7 @@ import {deleteMeetingAttendance, listMeetingAttendance} from '../room/attendance
 import type {MeetingTable} from '../tables.ts'
 import {agendaTemplate} from './agenda.paper.ts'
 import {invitationTemplate} from './invitation.paper.ts'
-import {electronicMeetingColumns, validateMeetingLink, validateMeetingPlace} from './meeting.actions.ts'
+import {buildElectronicMeetingColumns, validateMeetingPlace, validateOnlineMeetingUrl} from './meeting.actions.ts'
 import type {MeetingNoticeInput, MeetingReplyInput, NoticeCorrection, PostponementInput} from './meeting.fields.ts'
 import {
   deleteMeetingReplies,
@@ -22,7 +22,13 @@ import {
   meetings,
   visibleMeeting,
 } from './meeting.store.ts'
-import {isMeetingOver, lastNoticeDay, meetingRecord, meetingSubject, meetingYearOf} from './meeting.ts'
+import {
+  calculateMeetingNoticeDeadline,
+  isMeetingOver,
+  meetingSubject,
+  meetingYearOf,
+  toMeetingRecordRef,
+} from './meeting.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
 /**
@@ -56,7 +62,7 @@ export async function sendMeetingNotice(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)},
+    {kind: invitationTemplate.name, subjectId: id, record: toMeetingRecordRef(row)},
     input,
   )
 }
@@ -73,7 +79,7 @@ async function validateMeetingNotice(
   if (sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAhead'}})
   const {kind} = await loadCommitteeRef(tx.db, committeeId)
   const law = committeeRequirementsOn(kind, heldOn)
-  const last = lastNoticeDay(heldOn, law)
+  const last = calculateMeetingNoticeDeadline(heldOn, law)
   if (sentOn > last && !announcedBefore && urgentReason === null)
     problems.push({
       field: 'urgentReason',
@@ -122,7 +128,7 @@ export async function postponeMeeting(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)},
+    {kind: invitationTemplate.name, subjectId: id, record: toMeetingRecordRef(row)},
     input,
   )
 }
@@ -151,7 +157,7 @@ export async function reissueMeetingNotice(
  * @returns whether the meeting has moved. If so, the members are asked again whether they will attend.
  * @throws Refusal conflict: the meeting's status is not `called`, or nothing changed; invalid
  */
-export const noticeCorrection = meetings.correction({
+export const meetingNoticeCorrection = meetings.correction({
   action: 'edit',
   guard(_, {state, noticeSentOn}) {
     if (state !== 'called' || noticeSentOn === null) throw conflict('meeting.problem.notCorrectable')
@@ -160,8 +166,8 @@ export const noticeCorrection = meetings.correction({
     const {heldOn, startsAt, place, urgentReason, reason} = input
     const letter = {noticeLetter: input.letter ?? row.noticeLetter, noticeSentOn: input.sentOn ?? row.noticeSentOn!}
     const electronic = input.manner === null ? row.electronic === 1 : input.manner === 'electronic'
-    const online = input.manner === null ? {} : electronicMeetingColumns({...input, electronic})
-    const aboutLink = input.link === row.link ? [] : validateMeetingLink({link: input.link, electronic})
+    const online = input.manner === null ? {} : buildElectronicMeetingColumns({...input, electronic})
+    const aboutLink = input.link === row.link ? [] : validateOnlineMeetingUrl({link: input.link, electronic})
     const isMoved = hasChangedFields(row, {heldOn, startsAt, place, electronic: electronic ? 1 : 0})
     if (
       !isMoved &&

@@ -1,5 +1,5 @@
 // The live page of a meeting, for members who follow the meeting on their own screens.
-import {type PersonalReader, pageHead} from '#web'
+import {type PageReaderWithActor, pageHead} from '#web'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {formatVoteCount, hasVoteCount} from '../resolution/resolution-wording.ts'
@@ -10,7 +10,7 @@ import type {LiveMeeting} from './meeting-file.ts'
 import {meetingCrumbs} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 
-export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: PersonalReader['t']) => ({
+export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: PageReaderWithActor['t']) => ({
   tone: agendaItemTones[state],
   label: t(`agenda.state.${state}`),
 })
@@ -19,7 +19,7 @@ export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: Personal
 export function describeItemOutcome(
   {resolutions}: Pick<LiveMeeting, 'resolutions'>,
   itemId: string,
-  t: PersonalReader['t'],
+  t: PageReaderWithActor['t'],
 ) {
   const found = resolutions.find((each) => each.itemId === itemId)
   if (!found) return null
@@ -27,7 +27,7 @@ export function describeItemOutcome(
 }
 
 /** Returns the path of the minutes that this item resolved to confirm, if their confirmation is not recorded yet. */
-export function pendingConfirmationPath(
+export function findPendingMinutesConfirmationPath(
   {resolutions}: Pick<LiveMeeting, 'resolutions'>,
   {id, sourceId}: AgendaItemTable,
   unconfirmed: readonly MinutesTable[],
@@ -37,7 +37,7 @@ export function pendingConfirmationPath(
   return minutes ? minutesPath(minutes.meetingId) : null
 }
 
-export function buildLiveStatus(sitting: LiveMeeting, {t}: PersonalReader) {
+export function buildLiveStatus(sitting: LiveMeeting, {t}: PageReaderWithActor) {
   const {row, items, numbers, recusals} = sitting
   const open = items.find(({state}) => state === 'open')
   const current = items.find(({id}) => id === sitting.currentId)
@@ -64,7 +64,7 @@ export function buildLiveStatus(sitting: LiveMeeting, {t}: PersonalReader) {
     waits: row.state === 'open' && !current ? waits : null,
     quorum:
       row.state === 'open' && !isWithheld
-        ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum))
+        ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', pickQuorumCounts(quorum))
         : null,
     last: last
       ? {...itemRow(last), outcome: describeItemOutcome(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)}
@@ -72,13 +72,13 @@ export function buildLiveStatus(sitting: LiveMeeting, {t}: PersonalReader) {
   }
 }
 
-export const quorumValues = ({entitled, present, needed}: ReturnType<typeof calculateRoomQuorum>) => ({
+export const pickQuorumCounts = ({entitled, present, needed}: ReturnType<typeof calculateRoomQuorum>) => ({
   entitled,
   present,
   needed,
 })
 
-export function liveMeetingPage(sitting: LiveMeeting, reader: PersonalReader) {
+export function liveMeetingPage(sitting: LiveMeeting, reader: PageReaderWithActor) {
   return {
     ...pageHead(reader.t('room.now'), ...meetingCrumbs(sitting.row, reader.t)),
     now: buildLiveStatus(sitting, reader),

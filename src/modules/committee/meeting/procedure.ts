@@ -46,7 +46,7 @@ export const isTiedVote = ({for: pro, against}: Pick<MotionVotes, 'for' | 'again
  * Whether a member whose impartiality has been challenged may still take part in an item. This requires two thirds of
  * the other members to agree by secret ballot (Administrative Procedure Act, s.15).
  */
-export const staysAfterChallenge = (votesFor: number, unchallenged: number): boolean =>
+export const mayChallengedMemberStay = (votesFor: number, unchallenged: number): boolean =>
   unchallenged > 0 && votesFor * 3 >= unchallenged * 2
 
 /**

@@ -1,6 +1,6 @@
 // Finds the form on which a user can fix an unmet compliance rule about a meeting or its minutes.
 import {can, type Reader} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {listConfirmingMeetings} from '../minutes/minutes.store.ts'
 import {minutesCompletionPath, minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
@@ -10,7 +10,7 @@ import {listSeatsOnDate} from './seat.store.ts'
 
 export const minutesFormRuleId = 'prime-minister/minutes-form-11'
 
-async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): Promise<ResolvingForm> {
+async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): Promise<FormToFixBreach> {
   const {id, minutesState} = meeting
   if (fact === 'minutesCompletedOn') return minutesCompletionPath(id)
   if (minutesState === 'confirmed') return null
@@ -27,7 +27,7 @@ async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): P
  * Finds the next step towards confirming the minutes. For a draft that is the page of the minutes, which has the button
  * to send them.
  */
-async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<ResolvingForm> {
+async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<FormToFixBreach> {
   const {id, minutesState} = meeting
   if (minutesState === null) return minutesCompletionPath(id)
   if (minutesState === 'confirmed') return null
@@ -37,15 +37,15 @@ async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<Resol
     : {waitsFor: 'meeting'}
 }
 
-export async function meetingResolvingForm(
+export async function findFormToFixMeetingBreach(
   id: string,
   fact: string,
-  {deps: {db}, caller, ruleId}: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  {deps: {db}, caller, ruleId}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const [meeting] = await listHeldMeetings(db, {ids: [id]})
   if (!meeting || isMeetingFromPaper(meeting)) return null
   const isAllowed = can(caller.ability, 'edit', minutesSubject, {unitId: meeting.unitId})
-  const offer = (form: ResolvingForm) => (typeof form === 'string' ? {href: form, isAllowed} : form)
+  const offer = (form: FormToFixBreach) => (typeof form === 'string' ? {href: form, isAllowed} : form)
   switch (ruleId) {
     case minutesFormRuleId:
       return offer(await completionForm(db, meeting, fact))

@@ -1,7 +1,7 @@
 // Queries for who has a seat on a committee on a meeting's date, and who was emailed about the meeting.
 
 import {type Ability, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
-import {formerOfficialNames} from '#modules/personnel'
+import {loadFormerOfficialNames} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import {listCommitteeSeats, resolveSeatHolders, type SeatWithHolder} from '../committee/member.store.ts'
 import {isSeatOccupiedOn} from '../committee/member.ts'
@@ -43,7 +43,7 @@ async function readSeats(
   const earlier = vacated.length > 0 ? await resolveSeatHolders(db, vacated, addDays(day, -1)) : []
   const then = seats.map((seat) => earlier.find(({id}) => id === seat.id) ?? seat)
   const officialIds = attendedSeatIds.length > 0 ? then.flatMap(({officialId}) => officialId ?? []) : []
-  const former = await formerOfficialNames(db, officialIds, day)
+  const former = await loadFormerOfficialNames(db, officialIds, day)
   return then.flatMap(({id, capacity, officialId, accountId, name, post, acting, counted}) =>
     name === null
       ? []

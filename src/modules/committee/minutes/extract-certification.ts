@@ -7,8 +7,8 @@ import {type PageReader, withQuery} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
-import {spaceBeforeAbbreviation} from '../committee/committee.ts'
-import {decidesPenalty} from '../resolution/penalty.ts'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
+import {isDisciplinaryPenaltyItem} from '../resolution/penalty.ts'
 import {hasUnfilledBlank} from '../resolution/resolution-wording.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {minutesExtractPath} from './minutes.paper.ts'
@@ -25,11 +25,11 @@ export async function loadExtractCertification(db: Reader, extract: Extract, {ab
   // The title of a disciplinary agenda item does not name the accused, so the name is taken from the people whom the
   // item concerns. That list can contain several accused people and also excluded committee members, so the user may
   // have to choose one.
-  const candidates = decidesPenalty(item) && can(ability, 'edit', agendaItemSubject, item) ? parties : []
+  const candidates = isDisciplinaryPenaltyItem(item) && can(ability, 'edit', agendaItemSubject, item) ? parties : []
   const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
   const obstacles = [
     ...(resolution.some(hasUnfilledBlank) ? ['resolution.hasBlank'] : []),
-    ...(decidesPenalty(item) && !accused ? ['minutes.caseUnnamed'] : []),
+    ...(isDisciplinaryPenaltyItem(item) && !accused ? ['minutes.caseUnnamed'] : []),
   ]
   const notes: DocumentNote[] = [
     ...obstacles.map((key) => signerNote(t, {key}, agendaItemPath(item))),
@@ -47,6 +47,6 @@ export async function loadExtractCertification(db: Reader, extract: Extract, {ab
     caseName: accused ? `ราย ${accused.name}` : null,
     isCertifiable: obstacles.length === 0,
     signerName: isConcerned ? null : secretary,
-    signer: isConcerned ? null : `เลขานุการ${spaceBeforeAbbreviation(committeeName)}`,
+    signer: isConcerned ? null : `เลขานุการ${prependSpaceIfAbbreviated(committeeName)}`,
   }
 }

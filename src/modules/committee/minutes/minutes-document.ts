@@ -7,20 +7,20 @@ import {frozenJsonReader} from '#lib'
 import {bangkokDateTime, formatDay, prefixWithLabel} from '#thai'
 import {agendaParts, parseNameLines} from '../agenda/agenda-item.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
-import {withheldItemsText} from '../agenda/withheld-item.ts'
+import {formatWithheldItemsNote} from '../agenda/withheld-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
-import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {formatMeetingPlace} from '../meeting/agenda.paper.ts'
 import {isActualEventTime} from '../meeting/meeting.ts'
-import type {MeetingFile} from '../meeting/meeting-file.ts'
-import {quorumValues} from '../meeting/now.page.ts'
+import type {FullMeetingData} from '../meeting/meeting-file.ts'
+import {pickQuorumCounts} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {
   formatResolutionLines,
   formatVoteCount,
-  isNotingResolution,
-  notedWording,
-  outvotedSide,
+  getMinorityVote,
+  isAcknowledgementOnlyResolution,
+  meetingTookNoteText,
 } from '../resolution/resolution-wording.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import {
@@ -28,10 +28,10 @@ import {
   attendanceDuringItem,
   calculateRoomQuorum,
   findPastItemPresider,
-  inDiscussionOrder,
+  findPresiderAtMeetingStart,
   listParticipants,
-  openingPresider,
   type RoomAttendance,
+  sortByDiscussionOrder,
   summarizeMemberAttendance,
 } from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
@@ -51,10 +51,10 @@ function attendeeName({stays}: RoomAttendance, {id, name}: Seat): string {
 }
 
 const quorumText = (quorum: ReturnType<typeof calculateRoomQuorum>): string =>
-  thai(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum))
+  thai(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', pickQuorumCounts(quorum))
 
-function firstPresider(file: MeetingFile): string | null {
-  const seat = openingPresider(file)
+function firstPresider(file: FullMeetingData): string | null {
+  const seat = findPresiderAtMeetingStart(file)
   return seat && attendeeName(attendanceAt(file, file.row.openedAt ?? ''), seat)
 }
 
@@ -62,7 +62,7 @@ function firstPresider(file: MeetingFile): string | null {
  * Builds the note in the attendance list that a member attended online, arrived late or left early. A temporary absence
  * during the meeting is noted under the agenda item that the member missed.
  */
-function attendanceNote({row, stays}: MeetingFile, {id}: Seat): string {
+function attendanceNote({row, stays}: FullMeetingData, {id}: Seat): string {
   const when = (at: string) =>
     at <= (row.openedAt ?? '') ? 'ก่อนเริ่มประชุม' : row.hours ? 'ระหว่างการประชุม' : `เวลา ${formatOfficialTime(at)}`
   const {isOnline, cameLateAt, leftEarlyAt} = summarizeMemberAttendance(stays, id, row)
@@ -75,7 +75,7 @@ function attendanceNote({row, stays}: MeetingFile, {id}: Seat): string {
     .join(' ')
 }
 
-function describeProceedings(file: MeetingFile, guests: string | null) {
+function describeProceedings(file: FullMeetingData, guests: string | null) {
   const {row, items, numbers, seats, stays, replies} = file
   const came = ({id}: Seat) => stays.some(({memberId}) => memberId === id)
   const line = (seat: Seat) => {
@@ -87,7 +87,7 @@ function describeProceedings(file: MeetingFile, guests: string | null) {
     return note ? `${who} (${note})` : who
   }
   const hour = (at: string | null) => (at && isActualEventTime(row, at) ? formatOfficialTime(at) : unrecorded)
-  const taken = inDiscussionOrder(items)
+  const taken = sortByDiscussionOrder(items)
   // If the items were entered on a later day, their timestamps do not show the order in which they were discussed.
   const isReordered =
     row.hours !== 'typed-later' && items.filter(({openedAt}) => openedAt).some((item, at) => item !== taken[at])
@@ -140,7 +140,7 @@ export type MinutesDocument = z.infer<typeof minutesDocumentSchema>
 export const readMinutesDocument = frozenJsonReader('minutes document', minutesDocumentSchema)
 
 export type MinutesSourceRecords = {
-  file: MeetingFile
+  file: FullMeetingData
   minutes: MinutesTable
   ballots: BallotTable[]
   tasks: ResolutionTaskTable[]
@@ -150,12 +150,12 @@ export function buildMinutesDocument(recorded: MinutesSourceRecords): MinutesDoc
   const {file, minutes} = recorded
   const {row, items, numbers} = file
   return {
-    title: `รายงานการประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
+    title: `รายงานการประชุม${prependSpaceIfAbbreviated(row.committeeName)}`,
     number: `ครั้งที่ ${row.number}/${row.year}`,
     when: `เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}`,
     where: formatMeetingPlace(row),
     ...describeProceedings(file, minutes.guests),
-    ...pickMinutesFrame(minutes),
+    ...pickMinutesOpeningAndClosing(minutes),
     parts: agendaParts.map((part) => ({
       heading: `ระเบียบวาระที่ ${part} ${thai(`agenda.part.${part}`)}`,
       items: items
@@ -171,7 +171,7 @@ type MinutesFrame = Pick<MinutesTable, 'opening' | 'closing' | 'takenBy' | 'chec
  * Picks the parts of the minutes that surround the agenda items: the opening, the closing, and who took and checked the
  * minutes.
  */
-export const pickMinutesFrame = ({opening, closing, takenBy, checkedBy}: MinutesFrame) => ({
+export const pickMinutesOpeningAndClosing = ({opening, closing, takenBy, checkedBy}: MinutesFrame) => ({
   opening,
   closing,
   takenBy: takenBy ?? '',
@@ -191,7 +191,7 @@ function buildMinutesItem(item: AgendaItemTable, recorded: MinutesSourceRecords)
   const vote = file.resolutions.find((each) => each.itemId === itemId)
   // An item that is deferred only because the meeting ended or lost its quorum gets no resolution text.
   const isPutOff = state === 'deferred' && openedAt !== null && closedAt !== endedAt && quorum.holds
-  const withoutVote = state === 'noted' ? [notedWording] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
+  const withoutVote = state === 'noted' ? [meetingTookNoteText] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
   const resolution = vote ? buildResolutionLines(vote, room, recorded) : withoutVote
   const paragraphs = [
     item.background,
@@ -212,7 +212,7 @@ function describeItemParticipation(
   item: AgendaItemTable,
   room: RoomAttendance,
   recusals: RecusalTable[],
-  file: MeetingFile,
+  file: FullMeetingData,
 ) {
   const participants = listParticipants(room, recusals)
   const seat = findPastItemPresider(participants, item, file.row)
@@ -252,9 +252,9 @@ function buildResolutionLines(
   ]
   // A member's stated reason is labelled as a dissenting opinion only if the member voted with the minority. After the
   // vote count is corrected, a former dissenter may be in the majority.
-  const says = ({choice}: BallotTable) => (choice === outvotedSide(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
+  const says = ({choice}: BallotTable) => (choice === getMinorityVote(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
   return [
-    ...formatResolutionLines(vote, isNotingResolution(vote) ? [] : count, thai),
+    ...formatResolutionLines(vote, isAcknowledgementOnlyResolution(vote) ? [] : count, thai),
     ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}: ${ballot.reason}`)),
     ...groupResolutionTasks(tasks)
       .filter(({resolutionId}) => resolutionId === vote.id)
@@ -280,13 +280,16 @@ export function parseStoredMinutes(document: string, readable: ReadonlySet<strin
  * Builds a user's copy of the minutes. Secret items are marked, and a note replaces the items that are withheld from
  * the user.
  */
-export function buildMinutesCopy(document: MinutesDocument, file: Pick<MeetingFile, 'withheld' | 'items' | 'numbers'>) {
+export function buildRedactedMinutes(
+  document: MinutesDocument,
+  file: Pick<FullMeetingData, 'withheld' | 'items' | 'numbers'>,
+) {
   const placeOf = (number = '') => Number(number.split('.')[1])
   const copies = document.parts.map((part, at) => {
     const places = part.items.map(({itemId}) => placeOf(file.numbers.get(itemId)))
     function withheldBetween(from = 0, to = Infinity) {
       const between = file.withheld.filter(({number}) => from < placeOf(number) && placeOf(number) < to)
-      return withheldItemsText(between, thai, at + 1)
+      return formatWithheldItemsNote(between, thai, at + 1)
     }
     const items = part.items.map((item, nth) => {
       const secrecy = file.items.find(({id}) => id === item.itemId)?.secrecy ?? 'open'
@@ -297,4 +300,4 @@ export function buildMinutesCopy(document: MinutesDocument, file: Pick<MeetingFi
   })
   return {...document, parts: copies}
 }
-export type MinutesCopy = ReturnType<typeof buildMinutesCopy>
+export type MinutesCopy = ReturnType<typeof buildRedactedMinutes>

@@ -9,25 +9,30 @@ import {withdrawMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
 import {meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
-import {loadMeetingFile} from '../meeting/meeting-file.ts'
+import {loadFullMeetingData} from '../meeting/meeting-file.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {deleteProceedingsDrafts} from '../proceedings/draft.store.ts'
 import {resolutionOfItem} from '../resolution/resolution.store.ts'
-import {conflictWithValues} from '../room/room.actions.ts'
+import {buildConflictRefusal} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import {
   listBallotsOfResolutions,
   listConfirmingMeetings,
+  listMinutesToConfirm,
   listTasksOfResolutions,
+  listUnansweredMinutesRemarks,
   type MinutesComment,
   minutesEntity,
   minutesRemarks,
-  minutesToConfirm,
-  unansweredRemarks,
   visibleMinutes,
 } from './minutes.store.ts'
 import {minutesSubject} from './minutes.ts'
-import {buildMinutesDocument, hashOfMinutes, pickMinutesFrame, readMinutesDocument} from './minutes-document.ts'
+import {
+  buildMinutesDocument,
+  hashOfMinutes,
+  pickMinutesOpeningAndClosing,
+  readMinutesDocument,
+} from './minutes-document.ts'
 
 export const minutesFields = {
   guests: field.textarea(8000, {help: 'minutes.field.guestsHelp', optional: true}),
@@ -127,7 +132,11 @@ export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}
   const staff = sent?.attending.filter((line) => !parseNameLines(row.guests).includes(line)) ?? []
   const document =
     sent &&
-    JSON.stringify({...sent, ...pickMinutesFrame(input), attending: [...staff, ...parseNameLines(input.guests)]})
+    JSON.stringify({
+      ...sent,
+      ...pickMinutesOpeningAndClosing(input),
+      attending: [...staff, ...parseNameLines(input.guests)],
+    })
   await minutesEntity.change(tx, row, {...input, document}, 'edited')
 }
 
@@ -151,7 +160,7 @@ export async function editDiscussion(
 
 async function assertVotesMatchAttendance({db}: Tx, deps: Deps, meetingId: string): Promise<void> {
   const {numbers} = await findMismatchedVotes(deps, db, meetingId)
-  if (numbers) throw conflictWithValues('minutes.problem.mismatched', {numbers})
+  if (numbers) throw buildConflictRefusal('minutes.problem.mismatched', {numbers})
 }
 
 /** Lets the members read and comment on the minutes, and stores the text as it was sent. */
@@ -246,7 +255,7 @@ export async function confirmMinutes(
 ): Promise<void> {
   const {meeting, row} = await lockEditableMinutes(tx, meetingId, version)
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
-  if ((await unansweredRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
+  if ((await listUnansweredMinutesRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
   await assertVotesMatchAttendance(tx, deps, meetingId)
   const at = (await listConfirmingMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
@@ -276,13 +285,14 @@ export async function confirmMinutesByResolution(
   {meetingId, itemId, corrected, answers}: MinutesResolution,
 ): Promise<'confirmed' | 'open' | null> {
   const item = await findVisibleAgendaItem(tx.db, tx.ability, meetingId, itemId)
-  const [minutes] = item ? await minutesToConfirm(tx.db, tx.ability, [item]) : []
-  for (const {id, version} of minutes ? await unansweredRemarks(tx.db, minutes.id) : []) {
+  const [minutes] = item ? await listMinutesToConfirm(tx.db, tx.ability, [item]) : []
+  for (const {id, version} of minutes ? await listUnansweredMinutesRemarks(tx.db, minutes.id) : []) {
     const answer = answers.get(id)
     if (minutes && answer) await answerMinutesRemark(tx, minutes.meetingId, id, {answer, version})
   }
   if (!minutes || (await resolutionOfItem(tx.db, tx.ability, itemId))?.carried !== 1) return null
-  if (corrected || minutes.state !== 'sent' || (await unansweredRemarks(tx.db, minutes.id)).length > 0) return 'open'
+  if (corrected || minutes.state !== 'sent' || (await listUnansweredMinutesRemarks(tx.db, minutes.id)).length > 0)
+    return 'open'
   if ((await findMismatchedVotes(deps, tx.db, minutes.meetingId)).numbers) return 'open'
   await confirmMinutes(tx, deps, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
   return 'confirmed'
@@ -293,7 +303,7 @@ export async function buildFullMinutes({db, today}: Pick<Tx, 'db' | 'today'>, de
   const ability = await deps.abilityOf(systemActor, db)
   const meeting = orNotFound(await visibleMeeting(db, ability, minutes.meetingId))
   const reader = {actor: systemActor, ability, lang: 'th' as const, today, t: translator('th')}
-  const file = await loadMeetingFile({db, keys: deps.keys}, meeting, reader)
+  const file = await loadFullMeetingData({db, keys: deps.keys}, meeting, reader)
   const ids = pluckIds(file.resolutions)
   return buildMinutesDocument({
     file,

@@ -1,11 +1,11 @@
 import {can} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
-import {callout, confirmButton, fact, type PersonalReader, pageHead} from '#web'
-import {instantButton} from '../meeting/instant-button.ts'
+import {callout, confirmButton, fact, type PageReaderWithActor, pageHead} from '#web'
+import {buildOneClickButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
-import {canEditMeeting, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
+import {canEditMeeting, formatMeetingName, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {proceedingsItemPath} from '../proceedings/proceedings.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {MinutesComment} from './minutes.store.ts'
@@ -31,7 +31,7 @@ export type MinutesPageData = {
   history: RecordTimeline
 }
 
-export function minutesPage(read: MinutesPageData, reader: PersonalReader) {
+export function minutesPage(read: MinutesPageData, reader: PageReaderWithActor) {
   const {meeting, minutes, document, comments, history} = read
   const {t, ability} = reader
   const path = minutesPath(meeting.id)
@@ -40,7 +40,7 @@ export function minutesPage(read: MinutesPageData, reader: PersonalReader) {
   const remarks = can(ability, 'comment', minutesSubject, minutes)
   return {
     ...pageHead(t('minutes.one'), ...meetingCrumbs(meeting, t)),
-    lead: meetingName(meeting, t),
+    lead: formatMeetingName(meeting, t),
     badge: {tone: minutesTones[minutes.state], label: t(`minutes.state.${minutes.state}`)},
     print: `${path}/print`,
     edit: canEdit ? `${path}/edit` : null,
@@ -52,7 +52,7 @@ export function minutesPage(read: MinutesPageData, reader: PersonalReader) {
     remark: remarks ? `${path}/remarks` : null,
     agree:
       remarks && !comments.some(({accountId}) => accountId === reader.actor.accountId)
-        ? instantButton(
+        ? buildOneClickButton(
             {action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: noCorrectionsRemark}},
             t,
           )
@@ -87,11 +87,11 @@ export function minutesPage(read: MinutesPageData, reader: PersonalReader) {
         href: can(ability, 'edit', minutesSubject, minutes) ? minutesCompletionPath(meeting.id) : null,
       }),
     ],
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
-const formatOptionalDate = (day: string | null, {lang}: PersonalReader) =>
+const formatOptionalDate = (day: string | null, {lang}: PageReaderWithActor) =>
   day === null ? null : formatDay(day, lang, 'long')
 
 export const listMinutesItems = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
@@ -99,7 +99,7 @@ export const listMinutesItems = ({parts}: MinutesDocument): MinutesItem[] => par
 function buildAgendaPart(
   {heading, items, withheld, withheldAfter}: MinutesCopy['parts'][number],
   editedMeetingId: string | null,
-  t: PersonalReader['t'],
+  t: PageReaderWithActor['t'],
 ) {
   return {
     heading,
@@ -112,7 +112,7 @@ function buildAgendaPart(
   }
 }
 
-function voteNotices({mismatched, document, meeting}: MinutesPageData, t: PersonalReader['t']) {
+function voteNotices({mismatched, document, meeting}: MinutesPageData, t: PageReaderWithActor['t']) {
   if (!mismatched?.numbers) return []
   const items = listMinutesItems(document)
     .filter(({itemId}) => mismatched.ids.includes(itemId))
@@ -124,7 +124,7 @@ function voteNotices({mismatched, document, meeting}: MinutesPageData, t: Person
  * Builds the notice that sent minutes await a later meeting to confirm them, with a link to that meeting or to the form
  * that plans it.
  */
-function awaitingMeetingNotices({minutes, confirmable, next}: MinutesPageData, t: PersonalReader['t']) {
+function awaitingMeetingNotices({minutes, confirmable, next}: MinutesPageData, t: PageReaderWithActor['t']) {
   if (minutes.state !== 'sent' || confirmable) return []
   const planned = next && {
     text: t('minutes.laterMeeting', {number: next.number, year: next.year, day: next.heldOn}),
@@ -135,7 +135,7 @@ function awaitingMeetingNotices({minutes, confirmable, next}: MinutesPageData, t
 }
 
 /** Suggests the terms of the Regulation on Correspondence where the minutes use other terms. */
-function wordingNotices(document: MinutesDocument, t: PersonalReader['t']) {
+function wordingNotices(document: MinutesDocument, t: PageReaderWithActor['t']) {
   const typed = listMinutesItems(document).flatMap(({paragraphs, resolution}) => [...paragraphs, ...resolution])
   const found = findNonStandardTerms([document.opening, document.closing, ...typed])
   if (found.length === 0) return []

@@ -1,5 +1,5 @@
 import {type Deps, translator} from '#core'
-import {buildSealImprint} from '#services/documents'
+import {buildAuditHashMark} from '#services/documents'
 import {formatDay} from '#thai'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
@@ -11,9 +11,9 @@ import type {MinutesDocument} from './minutes-document.ts'
  * Returns the tamper-evidence code to print on confirmed minutes. It comes from the audit trail seal that covers the
  * confirmation event. Returns null for unconfirmed minutes.
  */
-export async function sealOfMinutes(deps: Deps, {id, state}: MinutesTable) {
+export async function loadMinutesAuditTrailSeal(deps: Deps, {id, state}: MinutesTable) {
   const confirmation = state === 'confirmed' && (await findLastConfirmationEvent(deps.db, id))
-  return confirmation ? buildSealImprint(deps, confirmation.id) : null
+  return confirmation ? buildAuditHashMark(deps, confirmation.id) : null
 }
 
 /** Says in printed minutes whether a meeting has confirmed them. */

@@ -19,7 +19,7 @@ import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
 import {highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import {findNextMeeting, type MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
-import {loadMeetingFile} from '../meeting/meeting-file.ts'
+import {loadFullMeetingData} from '../meeting/meeting-file.ts'
 import {
   canEditMeeting,
   meetingCrumbs,
@@ -47,7 +47,7 @@ import {
   withdrawMinutesRemark,
 } from './minutes.actions.ts'
 import {listMinutesItems, minutesPage} from './minutes.page.ts'
-import {buildMinutesExtractSheet, minutesConfirmationStatus, sealOfMinutes} from './minutes.paper.ts'
+import {buildMinutesExtractSheet, loadMinutesAuditTrailSeal, minutesConfirmationStatus} from './minutes.paper.ts'
 import {
   listBallotsOfResolutions,
   listConfirmingMeetings,
@@ -56,7 +56,7 @@ import {
   visibleMinutes,
 } from './minutes.store.ts'
 import {minutesCompletionPath, minutesPath, minutesSubject} from './minutes.ts'
-import {buildMinutesCopy, buildMinutesDocument, parseStoredMinutes} from './minutes-document.ts'
+import {buildMinutesDocument, buildRedactedMinutes, parseStoredMinutes} from './minutes-document.ts'
 
 const minutesRoute = minutesPath(':id')
 
@@ -208,7 +208,7 @@ async function withMinutes(ctx: Ctx, deps: Deps, meeting: MeetingRow) {
  */
 async function readMinutes(ctx: Ctx, deps: Deps) {
   const {meeting, minutes} = await withMinutes(ctx, deps, await requireVisibleMeeting(ctx, deps))
-  const file = await loadMeetingFile(deps, meeting, getPageReader(ctx, deps))
+  const file = await loadFullMeetingData(deps, meeting, getPageReader(ctx, deps))
   const readable = new Set(pluckIds(file.items))
   const ids = pluckIds(file.resolutions)
   const document =
@@ -223,7 +223,7 @@ async function readMinutes(ctx: Ctx, deps: Deps) {
   return {
     meeting,
     minutes,
-    document: buildMinutesCopy(document, file),
+    document: buildRedactedMinutes(document, file),
     items: file.items,
     comments: await listVisibleMinutesComments(deps.db, minutes.id, [...readable]),
   }
@@ -252,7 +252,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const isChecked = minutes.state !== 'confirmed' && canEditMeeting(meeting, ctx.state.caller)
   const numbers = isChecked && (await findMismatchedVotes(deps, deps.db, meeting.id)).numbers
   const notes = numbers ? [signerNote(translatorFor(ctx), {key: 'minutes.problem.mismatched', values: {numbers}})] : []
-  await showDocument(ctx, deps, 'committee/minutes/print', page, notes, await sealOfMinutes(deps, minutes))
+  await showDocument(ctx, deps, 'committee/minutes/print', page, notes, await loadMinutesAuditTrailSeal(deps, minutes))
 }
 
 async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {

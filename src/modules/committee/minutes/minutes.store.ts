@@ -47,7 +47,7 @@ export async function findSentMinutesText(db: Reader, meetingId: string): Promis
 }
 
 /** Lists the unconfirmed minutes that these agenda items are about and that the user may edit. */
-export async function minutesToConfirm(
+export async function listMinutesToConfirm(
   db: Reader,
   ability: Ability,
   items: readonly Pick<AgendaItemTable, 'sourceSubject' | 'sourceId'>[],
@@ -154,7 +154,7 @@ export const listMinutesAwaitingAnswer = (db: Reader, ability: Ability) =>
 export type UnansweredRemark = Pick<MinutesCommentTable, 'id' | 'itemId' | 'text' | 'version'> & {memberName: string}
 
 /** Remarks that wait for an answer. */
-export const unansweredRemarks = (db: Reader, minutesId: string): Promise<UnansweredRemark[]> =>
+export const listUnansweredMinutesRemarks = (db: Reader, minutesId: string): Promise<UnansweredRemark[]> =>
   db
     .selectFrom('minutesComment')
     .innerJoin('committeeMember', 'committeeMember.id', 'minutesComment.memberId')
@@ -171,7 +171,7 @@ export async function listVisibleUnansweredRemarks(
   ability: Ability,
   minutesId: string,
 ): Promise<UnansweredRemark[]> {
-  const waiting = await unansweredRemarks(db, minutesId)
+  const waiting = await listUnansweredMinutesRemarks(db, minutesId)
   const about = waiting.flatMap(({itemId}) => itemId ?? [])
   if (about.length === 0) return waiting
   const seen = await visibleAgendaItemIds(db, ability).where('agendaItem.id', 'in', about).execute()

@@ -14,11 +14,11 @@ import {
   agendaOffers,
   committeesOfProvince,
   listOffersOfRecords,
+  listPendingAgendaOffers,
   listUndecidedRecords,
   type OfferRow,
-  waitingOffers,
 } from './offer.store.ts'
-import {offerKinds, parseConcernedPeople} from './offer.ts'
+import {getAgendaProposalKinds, parseConcernedPeople} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
@@ -46,9 +46,9 @@ type OfferCaller = Pick<Caller, 'ability' | 'actor'>
 export const listOffersForSecretary = async (
   of: {db: Reader; today: Day},
   {ability, actor}: OfferCaller,
-): Promise<OfferRow[]> => excludeConflictedOffers(of, actor, await waitingOffers(of.db, ability))
+): Promise<OfferRow[]> => excludeOffersConcerningUser(of, actor, await listPendingAgendaOffers(of.db, ability))
 
-export async function excludeConflictedOffers<Row extends OfferTable>(
+export async function excludeOffersConcerningUser<Row extends OfferTable>(
   of: {db: Reader; today: Day},
   actor: OfferCaller['actor'],
   rows: Row[],
@@ -65,12 +65,12 @@ export async function excludeConflictedOffers<Row extends OfferTable>(
  * them.
  * @throws Refusal not-found
  */
-export function requireOfferKind(
+export function requireAgendaProposalKind(
   {modules}: Pick<Deps, 'modules'>,
   {ability}: Pick<Caller, 'ability'>,
   subject: string,
 ): AgendaProposalKind {
-  const kind = offerKinds(modules).get(subject)
+  const kind = getAgendaProposalKinds(modules).get(subject)
   if (!kind?.may(ability)) throw notFound()
   return kind
 }
@@ -80,9 +80,9 @@ export function requireOfferKind(
  * @throws Refusal not-found; invalid at `ids`: the user may not propose the record, or the committee already has it;
  * invalid at `committeeId`
  */
-export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promise<void> {
+export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: OfferInput): Promise<void> {
   const {subject, ids, note} = input
-  const kind = requireOfferKind(deps, tx, subject)
+  const kind = requireAgendaProposalKind(deps, tx, subject)
   const offers = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, {ids})
   const [first] = offers
   if (!first || offers.length < ids.length) throw invalidField('ids', 'offer.problem.gone')
@@ -143,7 +143,7 @@ async function lockWaitingOffer(tx: Tx, id: string, version: number): Promise<Of
  * Puts the offered matter on a meeting's agenda.
  * @returns the id of the new item and of its meeting @throws Refusal invalid at `meetingId`
  */
-export async function placeOffer(tx: Tx, id: string, {meetingId, part, version}: PlacingInput) {
+export async function acceptAgendaOffer(tx: Tx, id: string, {meetingId, part, version}: PlacingInput) {
   const offer = await lockWaitingOffer(tx, id, version)
   const meeting = await lockMeetingAgenda(tx, meetingId)
   if (meeting.committeeId !== offer.committeeId) throw invalidField('meetingId', 'form.choiceRequired')
@@ -173,7 +173,7 @@ export async function addOfferToAgenda(
   return itemId
 }
 
-export async function refuseOffer(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
+export async function rejectAgendaOffer(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
   const offer = await lockWaitingOffer(tx, id, version)
   const payload = {subject: offer.subject, after: {name: offer.committeeName}, reason}
   await agendaOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', payload)
@@ -183,9 +183,9 @@ export async function refuseOffer(tx: Tx, id: string, {reason, version}: {reason
  * Withdraws a department's proposal for a committee's agenda, before the secretary has accepted or rejected it.
  * @throws Refusal not-found, conflict
  */
-export async function withdrawOffer(tx: Tx, deps: Deps, id: string, version: number): Promise<OfferTable> {
+export async function withdrawAgendaOffer(tx: Tx, deps: Deps, id: string, version: number): Promise<OfferTable> {
   const offer = await agendaOffers.locked(tx, id, null)
-  const kind = requireOfferKind(deps, tx, offer.subject)
+  const kind = requireAgendaProposalKind(deps, tx, offer.subject)
   const which = {ids: [offer.subjectId]}
   const [own] = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, which)
   if (!own) throw notFound()

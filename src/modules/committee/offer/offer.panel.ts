@@ -11,7 +11,7 @@ import {citationPath} from '../register/register.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {listOffersForSecretary} from './offer.actions.ts'
 import {listAgendaItemsOfRecord, listOffersOfRecords, type OfferRow, type RecordAgendaItem} from './offer.store.ts'
-import {offerKinds, offerPath, offersPath, offerTones} from './offer.ts'
+import {getAgendaProposalKinds, offerPath, offersPath, offerTones} from './offer.ts'
 import {listUnseenProposalOutcomes} from './proposal.store.ts'
 import {proposalsPath} from './proposal.ts'
 
@@ -20,7 +20,7 @@ export const offerPanels: PanelLoader = async (deps, caller, {subject, id}, lang
   const {ability} = caller
   const t = translator(lang)
   if (subject === meetingSubject) return waitingPanel(deps, caller, id, t)
-  const kind = offerKinds(deps.modules).get(subject)
+  const kind = getAgendaProposalKinds(deps.modules).get(subject)
   if (!kind) return []
   const items = await listAgendaItemsOfRecord(db, ability, subject, id)
   const mayOffer = kind.may(ability) && (await kind.offers(deps, ability, {ids: [id]})).length > 0
@@ -99,7 +99,7 @@ async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string
   return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersPath}}]
 }
 
-export const offerTasks: ReadTasks = async ({db, clock}, caller) => {
+export const loadPendingAgendaOfferTasks: ReadTasks = async ({db, clock}, caller) => {
   const offers = await listOffersForSecretary({db, today: clock.today()}, caller)
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []

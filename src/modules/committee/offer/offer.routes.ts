@@ -7,7 +7,7 @@ import {
   field,
   formGroup,
   getPageReader,
-  type PersonalReader,
+  type PageReaderWithActor,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -17,22 +17,26 @@ import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {redirectToSavedItem} from '../agenda/item-reading.ts'
 import {type CommitteeRef, listUpcomingMeetings} from '../meeting/meeting.store.ts'
 import {meetingsPath} from '../meeting/meeting.ts'
-import {meetingName} from '../meeting/meeting-reading.ts'
+import {formatMeetingName} from '../meeting/meeting-reading.ts'
 import {
+  acceptAgendaOffer,
   listOffersForSecretary,
   offerFields,
   offerPlacementFields,
-  offerRecords,
-  placeOffer,
-  refuseOffer,
-  requireOfferKind,
-  withdrawOffer,
+  proposeRecordsToCommittee,
+  rejectAgendaOffer,
+  requireAgendaProposalKind,
+  withdrawAgendaOffer,
 } from './offer.actions.ts'
 import {committeesOfProvince, type OfferRow} from './offer.store.ts'
-import {offerKinds, offerPath, offersPath, parseConcernedPeople} from './offer.ts'
+import {getAgendaProposalKinds, offerPath, offersPath, parseConcernedPeople} from './offer.ts'
 
 /** `/meetings/offers`: matters that wait for the secretary to put them on an agenda. */
-function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, AgendaProposalKind>, reader: PersonalReader) {
+function offersPage(
+  rows: readonly OfferRow[],
+  kinds: ReadonlyMap<string, AgendaProposalKind>,
+  reader: PageReaderWithActor,
+) {
   const {t} = reader
   return {
     ...pageHead(t('offer.many'), {label: t('meeting.many'), href: meetingsPath}),
@@ -118,7 +122,7 @@ function departmentForms(router: Routes, deps: Deps): void {
     path: `${offersPath}/new`,
     postTo: offersPath,
     load(ctx) {
-      const kinds = [...offerKinds(deps.modules)].filter(([, kind]) => kind.may(ctx.state.caller.ability))
+      const kinds = [...getAgendaProposalKinds(deps.modules)].filter(([, kind]) => kind.may(ctx.state.caller.ability))
       if (kinds.length === 0) throw forbidden()
       // The data is loaded lazily, only when the form is shown.
       return once(() => loadOfferFormData(ctx, deps, kinds))
@@ -144,7 +148,7 @@ function departmentForms(router: Routes, deps: Deps): void {
       ...(await page()),
       ...offeringHead(await offering(), translatorFor(ctx)),
     }),
-    run: (tx, _, input) => offerRecords(tx, deps, input).then(() => input),
+    run: (tx, _, input) => proposeRecordsToCommittee(tx, deps, input).then(() => input),
     redirect: ({subject, ids: [subjectId, ...more]}) =>
       subjectId && more.length === 0 ? recordPath(deps, {subject, subjectId}) : `${offersPath}/new?subject=${subject}`,
     flash: ({ids}) => ({key: 'offer.said.made', values: {count: ids.length}}),
@@ -152,7 +156,7 @@ function departmentForms(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     postTo: `${offerRoute}/withdrawal`,
-    run: (tx, _, __, {param, version}) => withdrawOffer(tx, deps, param('offer'), version),
+    run: (tx, _, __, {param, version}) => withdrawAgendaOffer(tx, deps, param('offer'), version),
     redirect: (offer) => recordPath(deps, offer),
     flash: 'offer.said.withdrawn',
   })
@@ -192,13 +196,13 @@ function secretaryForms(router: Routes, deps: Deps): void {
       meetingId: {
         options: (await meetingsFor(offer, ctx)).map((row) => ({
           value: row.id,
-          label: `${meetingName(row, t)} ${t('meeting.onDay', {day: row.heldOn})}`,
+          label: `${formatMeetingName(row, t)} ${t('meeting.onDay', {day: row.heldOn})}`,
         })),
       },
       part: parseConcernedPeople(requireWaitingOffer(offer)).length > 0 ? {help: 'offer.field.recusalHelp'} : {},
     }),
     values: async (offer, ctx) => ({meetingId: (await meetingsFor(offer, ctx))[0]?.id, part: '4'}),
-    run: (tx, _, input, {param, version}) => placeOffer(tx, param('offer'), {...input, version}),
+    run: (tx, _, input, {param, version}) => acceptAgendaOffer(tx, param('offer'), {...input, version}),
     redirect: agendaItemPath,
     respond: (item, _, ctx) => redirectToSavedItem(ctx, deps, item, {flash: {key: 'offer.said.placed'}, created: true}),
   })
@@ -209,7 +213,7 @@ function secretaryForms(router: Routes, deps: Deps): void {
       if (!offer) throw notFound()
     },
     fields: {reason: field.textarea(2000)},
-    run: (tx, _, {reason}, {param, version}) => refuseOffer(tx, param('offer'), {reason, version}),
+    run: (tx, _, {reason}, {param, version}) => rejectAgendaOffer(tx, param('offer'), {reason, version}),
     flash: 'offer.said.refused',
   })
 }
@@ -236,7 +240,11 @@ function loadSecretaryOffers({state: {caller}}: Ctx, {db, clock}: Deps): Promise
 }
 
 async function loadOffers(ctx: Ctx, deps: Deps) {
-  return offersPage(await loadSecretaryOffers(ctx, deps), offerKinds(deps.modules), getPageReader(ctx, deps))
+  return offersPage(
+    await loadSecretaryOffers(ctx, deps),
+    getAgendaProposalKinds(deps.modules),
+    getPageReader(ctx, deps),
+  )
 }
 
 async function loadOfferFormData(ctx: Ctx, deps: Deps, kinds: OfferFormData['kinds']): Promise<OfferFormData> {
@@ -244,7 +252,7 @@ async function loadOfferFormData(ctx: Ctx, deps: Deps, kinds: OfferFormData['kin
   const params = parseQueryParams(ctx)
   const sent = ctx.method === 'POST' ? ctx.state.body : {}
   const subject = String(sent.subject ?? params.subject ?? kinds[0]?.[0] ?? '')
-  const kind = requireOfferKind(deps, ctx.state.caller, subject)
+  const kind = requireAgendaProposalKind(deps, ctx.state.caller, subject)
   const id = params.id && idPattern.test(params.id) ? params.id : null
   const named = id === null ? [] : await kind.offers(deps, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()

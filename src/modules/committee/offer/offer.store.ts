@@ -13,7 +13,7 @@ export const agendaOffers = withEvents('agendaOffer', {
   unlogged: 'all',
 })
 
-export const openOffersOfSecretOrders = (db: Reader, orderIds: string[] | null): Promise<OfferTable[]> =>
+export const listNonSecretOffersOfSecretOrders = (db: Reader, orderIds: string[] | null): Promise<OfferTable[]> =>
   db
     .selectFrom('agendaOffer')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'agendaOffer.subjectId')
@@ -37,7 +37,7 @@ const waitingOffersQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}
 )
 
 /** Lists the waiting offers that the user may put on an agenda, oldest first. */
-export const waitingOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
+export const listPendingAgendaOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
   waitingOffersQuery(db, {rows: visible(ability, 'place', 'AgendaOffer', 'agendaOffer')})
 
 /** All offers of these records, the latest first. */

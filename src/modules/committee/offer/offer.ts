@@ -20,5 +20,5 @@ export const parseConcernedPeople = ({concerned}: Pick<OfferTable, 'concerned'>)
   readJson(concerned)
 
 /** The kinds of record that can be put before a committee, by the name of their subject. */
-export const offerKinds = (modules: readonly Module[]): Map<string, AgendaProposalKind> =>
+export const getAgendaProposalKinds = (modules: readonly Module[]): Map<string, AgendaProposalKind> =>
   new Map(modules.flatMap(({offers = {}}) => Object.entries(offers)))

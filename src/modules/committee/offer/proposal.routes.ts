@@ -6,7 +6,7 @@ import {
   field,
   formGroup,
   getPageReader,
-  type PersonalReader,
+  type PageReaderWithActor,
   pageHead,
   type Routes,
   show,
@@ -16,20 +16,20 @@ import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {listLaterCarriedItems} from '../agenda/papers.store.ts'
 import {
-  actingMemberChoice,
-  actingMemberField,
-  paperDayField,
+  buildOnBehalfOfMemberField,
+  onBehalfOfMemberField,
+  paperSubmissionDateField,
   requireActingMembers,
   validateDateNotInFuture,
 } from '../committee/acting-member.ts'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
-import {instantButton} from '../meeting/instant-button.ts'
+import {buildOneClickButton} from '../meeting/instant-button.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
-import {meetingName} from '../meeting/meeting-reading.ts'
+import {formatMeetingName} from '../meeting/meeting-reading.ts'
 import {agendaItemBadge} from '../meeting/now.page.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {excludeConflictedOffers} from './offer.actions.ts'
+import {excludeOffersConcerningUser} from './offer.actions.ts'
 import {offerPath, offerTones} from './offer.ts'
 import {
   acknowledgeProposalOutcome,
@@ -46,14 +46,14 @@ import type {OfferTable} from './tables.ts'
  * Describes the agenda item that resulted from a member's proposal. If the item was deferred to later meetings, the
  * latest item is described. Returns null if there is no item that the user may see.
  */
-async function describeCurrentItem(db: Reader, {itemId}: OfferTable, {ability, t}: PersonalReader) {
+async function describeCurrentItem(db: Reader, {itemId}: OfferTable, {ability, t}: PageReaderWithActor) {
   if (itemId === null) return null
   const item = await agendaItems.one(db, ability, (await listLaterCarriedItems(db, itemId)).at(-1)?.id ?? itemId)
   const meeting = item && (await visibleMeeting(db, ability, item.meetingId))
   if (!item || !meeting) return null
   return {
     href: agendaItemPath(item),
-    meeting: meetingName(meeting, t),
+    meeting: formatMeetingName(meeting, t),
     heldOn: meeting.heldOn,
     badge: agendaItemBadge(item.state, t),
   }
@@ -63,12 +63,12 @@ async function describeCurrentItem(db: Reader, {itemId}: OfferTable, {ability, t
  * Builds `/committees/:id/proposals`. Members see their own proposals, and secretaries see all except those that
  * concern themselves.
  */
-async function proposalsPage(db: Reader, committee: CommitteeTable, reader: PersonalReader) {
+async function proposalsPage(db: Reader, committee: CommitteeTable, reader: PageReaderWithActor) {
   const {t, today} = reader
   const path = proposalsPath(committee.id)
   const isSecretary = can(reader.ability, 'edit', 'Committee', committee)
   const all = await listMemberProposals(db, committee.id)
-  const editable = isSecretary ? await excludeConflictedOffers({db, today}, reader.actor, all) : []
+  const editable = isSecretary ? await excludeOffersConcerningUser({db, today}, reader.actor, all) : []
   const proposals = []
   for (const offer of all) {
     const isOwn = isProposer(offer, reader)
@@ -101,7 +101,7 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Pers
       refuse: decides ? `${offerPath(id)}/refusal` : null,
       withdraw: state === 'waiting' ? confirmButton(withdrawal, t) : null,
       acknowledge: isNews
-        ? instantButton({action: `${path}/${id}/acknowledgement`, label: t('memberActs.acknowledge')}, t)
+        ? buildOneClickButton({action: `${path}/${id}/acknowledgement`, label: t('memberActs.acknowledge')}, t)
         : null,
     })
   }
@@ -118,12 +118,15 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Pers
 const proposalsRoute = proposalsPath(':id')
 
 const fields = {
-  memberId: actingMemberField,
-  proposedOn: paperDayField,
+  memberId: onBehalfOfMemberField,
+  proposedOn: paperSubmissionDateField,
   title: field.text(240),
   background: field.prose(8000, {optional: true}),
   proposal: field.prose(8000, {optional: true}),
-  parties: field.parsedBy(field.textarea(2000, {optional: true, help: true, rows: 3}), agendaItemFields.parties.schema),
+  parties: field.withSchema(
+    field.textarea(2000, {optional: true, help: true, rows: 3}),
+    agendaItemFields.parties.schema,
+  ),
   secret: field.checkbox({optional: true}),
 }
 
@@ -160,8 +163,8 @@ export function proposalRoutes(router: Routes, deps: Deps): void {
     },
     fields,
     adapt: ({acting}) => ({
-      memberId: actingMemberChoice(acting),
-      proposedOn: acting.isSecretary ? paperDayField : null,
+      memberId: buildOnBehalfOfMemberField(acting),
+      proposedOn: acting.isSecretary ? paperSubmissionDateField : null,
     }),
     suggest: () => ({proposedOn: deps.clock.today()}),
     check: ({proposedOn}) => validateDateNotInFuture('proposedOn', proposedOn, deps.clock.today()),

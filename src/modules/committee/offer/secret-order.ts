@@ -1,13 +1,13 @@
 // When a personnel order becomes secret after it was proposed to a committee, its offer and agenda items become secret
 // too.
 import type {RecordedEvent, Tx} from '#core'
-import {openOffersOfSecretOrders} from './offer.store.ts'
+import {listNonSecretOffersOfSecretOrders} from './offer.store.ts'
 import {makeMatterSecret} from './source.actions.ts'
 import {listOfferedMatters} from './source.store.ts'
 
 /** Makes the offers and agenda items of secret orders secret. Pass null as `orderIds` to check all orders. */
 export async function propagateOrderSecrecy(tx: Tx, orderIds: string[] | null): Promise<void> {
-  for (const {subject, subjectId} of await openOffersOfSecretOrders(tx.db, orderIds))
+  for (const {subject, subjectId} of await listNonSecretOffersOfSecretOrders(tx.db, orderIds))
     for (const matter of await listOfferedMatters(tx.db, subject, [subjectId])) await makeMatterSecret(tx, matter)
   await tx.flush()
 }

@@ -19,7 +19,7 @@ import type {OfferTable} from './tables.ts'
 
 type SecretMatterInput = Pick<OfferTable, 'subject' | 'subjectId' | 'kind' | 'title' | 'background' | 'proposal'>
 
-export async function offerSecretMatter(
+export async function proposeSecretAgendaItem(
   tx: Tx,
   to: {id: string; unitId: string; name: string},
   matter: SecretMatterInput,

@@ -1,7 +1,7 @@
 // รายงานผลการสอดส่องรอบ 6 เดือน: the half-yearly report of a committee of good governance, drawn from its records.
 import {translator} from '#core'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {addresseeName, signerCaveat} from './letter.page.ts'
+import {addresseeName, formatHandwrittenChangesNote} from './letter.page.ts'
 import {filterUnreportedVisits, type LetterWithDocument} from './letter.ts'
 import type {OversightPlan} from './oversight.page.ts'
 import {oversightYearPath, splitVisitorNames} from './oversight.ts'
@@ -92,7 +92,7 @@ const describeLetter = (row: LetterWithDocument, project: OversightProjectTable)
     `${thai(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one')} ถึง${addresseeName(row, project, thai)} ` +
     `หนังสือที่ ${row.letter} ลงวันที่ ${formatLongDate(row.sentOn)}`,
   text: row.text,
-  caveat: signerCaveat(row, thai),
+  caveat: formatHandwrittenChangesNote(row, thai),
   answer:
     row.answeredOn === null ? 'ยังไม่ได้รับคำตอบภายในรอบนี้' : `คำตอบวันที่ ${formatLongDate(row.answeredOn)}: ${row.answer}`,
 })

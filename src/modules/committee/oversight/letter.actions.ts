@@ -120,7 +120,7 @@ export async function recordOversightAnswer(tx: Tx, which: LetterRef, input: Ove
  * Withdraws the answer to a letter with its files, so that the letter awaits an answer again.
  * @throws Refusal conflict: the letter has no answer
  */
-export const answerWithdrawal = oversightLetters.withdrawal({
+export const oversightAnswerWithdrawal = oversightLetters.withdrawal({
   parent: lockEditableProject,
   async apply(tx, row, {reason}: ReasonOnlyInput, {parent: {unitId}}) {
     if (row.answeredOn === null) throw conflict('oversight.noAnswer')

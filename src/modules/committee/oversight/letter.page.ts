@@ -23,7 +23,7 @@ export function addresseeName(
 }
 
 /** Returns the sentence that must accompany the recorded text if the signer changed the letter by hand. */
-export const signerCaveat = ({document}: LetterWithDocument, t: Translate): string | null =>
+export const formatHandwrittenChangesNote = ({document}: LetterWithDocument, t: Translate): string | null =>
   document?.signerChanges ? t('original.note.changed', {changes: document.signerChanges}) : null
 
 /** Replaces a letter's answer with a notice, for a reader who is recused. The date of the answer remains. */
@@ -47,7 +47,7 @@ export function buildOversightLetterView(
     letter: row.letter,
     sentOn: row.sentOn,
     text: row.text,
-    caveat: signerCaveat(row, t),
+    caveat: formatHandwrittenChangesNote(row, t),
     print: row.document ? letterPrintPath(row) : null,
     dueOn: row.dueOn,
     href: assignedLetterPath(row.id),

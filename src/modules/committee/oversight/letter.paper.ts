@@ -3,12 +3,12 @@
 import {type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, toDocumentView} from '#services/documents'
-import {type Day, formatDay, typedBlocks} from '#thai'
+import {buildBodyFromStandardWording, type DocumentTemplate, toDocumentView} from '#services/documents'
+import {type Day, formatDay, parseTextIntoBlocks} from '#thai'
 import {findSeatHolderName} from '../committee/chair.ts'
-import {formatSecretariatName, spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {agencyHeadLabel} from './letter.page.ts'
-import {type LetterWithProject, letterWithProject} from './letter.store.ts'
+import {findLetterWithProject, type LetterWithProject} from './letter.store.ts'
 import {isDraftLetter, type LetterWithDocument, letterDocumentKind, letterPrintPath} from './letter.ts'
 import {oversightProjects} from './oversight.store.ts'
 import {projectPath, projectSubject} from './oversight.ts'
@@ -29,13 +29,13 @@ const shippedNotice = `
   จึงเรียนมาเพื่อโปรดพิจารณาดำเนินการตามอำนาจหน้าที่ และแจ้งผลให้คณะกรรมการทราบ{กำหนดตอบ}`
 
 function letterBody({letter, project, committee, visit}: LetterWithProject) {
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: visit ? 'oversight-notice' : 'oversight-advice',
     unitId: project.unitId,
     shipped: visit ? shippedNotice : shippedAdvice,
     required: {
       โครงการ: projectTitle(project.name),
-      ข้อความ: typedBlocks(letter.text),
+      ข้อความ: parseTextIntoBlocks(letter.text),
       กำหนดตอบ: letter.dueOn ? `ภายในวันที่ ${longDay(letter.dueOn)}` : '',
       ...(visit && {
         วันที่ลงพื้นที่: longDay(visit.visitedOn),
@@ -43,8 +43,8 @@ function letterBody({letter, project, committee, visit}: LetterWithProject) {
       }),
     },
     optional: {
-      คณะกรรมการ: spaceBeforeAbbreviation(committee.name),
-      หน่วยงานเจ้าของโครงการ: spaceBeforeAbbreviation(project.agency),
+      คณะกรรมการ: prependSpaceIfAbbreviated(committee.name),
+      หน่วยงานเจ้าของโครงการ: prependSpaceIfAbbreviated(project.agency),
       ปีงบประมาณ: String(project.fiscalYear),
     },
   })
@@ -68,7 +68,7 @@ export const oversightLetterTemplate: DocumentTemplate = {
   name: letterDocumentKind,
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {
-    const found = await letterWithProject(db, id)
+    const found = await findLetterWithProject(db, id)
     if (!found) return null
     const {letter, project, committee, visit} = found
     const sent = isDraftLetter(letter) ? null : letter
@@ -85,13 +85,13 @@ export const oversightLetterTemplate: DocumentTemplate = {
       enclosure: null,
       document: toDocumentView(document),
       signerName: await findSeatHolderName(db, committee.id, ['chair'], sent?.sentOn ?? deps.clock.today()),
-      signer: thai('resolutionLetter.signer', {committee: spaceBeforeAbbreviation(committee.name)}),
+      signer: thai('resolutionLetter.signer', {committee: prependSpaceIfAbbreviated(committee.name)}),
       responsibleUnit: formatSecretariatName(committee.name),
     }
     return {model, wording, named: [{kind: 'Committee', id: committee.id, name: committee.name}]}
   },
   async requireAuthor(_, db, {ability}, id) {
-    const {letter, committee} = orNotFound(await letterWithProject(db, id))
+    const {letter, committee} = orNotFound(await findLetterWithProject(db, id))
     const {unitId} = await oversightProjects.require(db, ability, letter.projectId, 'edit')
     return {
       record: {subject: projectSubject, subjectId: letter.projectId, unitId},
@@ -104,7 +104,7 @@ export const oversightLetterTemplate: DocumentTemplate = {
 }
 
 /** Adds to a draft the addressee that its print page shows. */
-export async function draftWithDocument(
+export async function addAddresseeToDraftLetter(
   deps: Deps,
   letter: OversightLetterTable,
   project: OversightProjectTable,

@@ -1,9 +1,9 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {
-  draftCallout,
-  duplicateNumberQuestions,
+  buildDraftLinksNotice,
   findLastEditionNumber,
+  listDuplicateRegistryNumberQuestions,
   type OriginalInput,
   originalFields,
   showIssuedDocument,
@@ -12,13 +12,13 @@ import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import type {Day} from '#thai'
 import {type Ctx, idParam, loadEntry, type Routes, withdrawalForm} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {findOwnAssignedLetter} from '../assignment/assignment.store.ts'
 import {assignedLetterPath, oversightLetterSubject} from '../assignment/assignment.ts'
 import {createTaskOwnerResolver, listOpenProvinceUnits} from '../assignment/owner.ts'
 import {
-  answerWithdrawal,
   changeOversightLetter,
+  oversightAnswerWithdrawal,
   recordOversightAnswer,
   recordOversightLetter,
 } from './letter.actions.ts'
@@ -27,7 +27,7 @@ import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
 import {isDraftLetter, letterPrintPath, oversightAddressees} from './letter.ts'
 import {wasReaddressed} from './letter-document.ts'
 import {type OversightLetterInput, oversightAnswerFields, oversightLetterFields} from './oversight.fields.ts'
-import {projectForms, requireEditableProject} from './oversight.routes.ts'
+import {createOversightProjectFormGroup, requireEditableProject} from './oversight.routes.ts'
 import {canReadLetterAnswers, listOversightVisits, visibleProject} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
@@ -35,10 +35,10 @@ import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 const projectRoute = projectPath(':id')
 
 export function oversightLetterRoutes(router: Routes, deps: Deps): void {
-  const form = projectForms(router, deps)
+  const form = createOversightProjectFormGroup(router, deps)
   function checkDay(field: string, day: Day | null | undefined, earliest: Day | undefined, tooEarly: string) {
-    if (day && day > deps.clock.today()) return [problemAt(field, 'oversight.problem.notYet')]
-    return day && earliest && day < earliest ? [problemAt(field, tooEarly)] : []
+    if (day && day > deps.clock.today()) return [buildFieldError(field, 'oversight.problem.notYet')]
+    return day && earliest && day < earliest ? [buildFieldError(field, tooEarly)] : []
   }
   for (const [name, path, flash] of [
     ['advice', 'advice', 'oversight.said.advised'],
@@ -64,20 +64,22 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
               title: t('oversight.draft.title'),
               lead: t('oversight.draft.lead'),
               verb: t('oversight.draft.submit'),
-              callout: draftCallout(t, oversightLetterTemplate.name, letter.id, letterPrintPath(letter)),
+              callout: buildDraftLinksNotice(t, oversightLetterTemplate.name, letter.id, letterPrintPath(letter)),
             }
           : {},
       questions: async ({letter}, input) =>
-        letter && isDraftLetter(letter) ? duplicateNumberQuestions(deps.db, input.letter, input.sentOn) : [],
+        letter && isDraftLetter(letter)
+          ? listDuplicateRegistryNumberQuestions(deps.db, input.letter, input.sentOn)
+          : [],
       suggest: ({letter, ...project}) => (letter ? null : findAgencyUnit(deps, project)),
       version: ({letter}) => letter?.version,
       check: ({sentOn, dueOn, ownerUnitId, ...input}, {letter, visit, units}) => [
         ...checkNumberAndDate(input, sentOn, isSent(letter)),
         ...(ownerUnitId && !units.some(({id}) => id === ownerUnitId)
-          ? [problemAt('ownerUnitId', 'form.choiceUnknown')]
+          ? [buildFieldError('ownerUnitId', 'form.choiceUnknown')]
           : []),
         ...checkDay('sentOn', sentOn, visit?.visitedOn, 'oversight.problem.beforeTheVisit'),
-        ...(sentOn && dueOn && dueOn < sentOn ? [problemAt('dueOn', 'assignment.problem.beforeLetter')] : []),
+        ...(sentOn && dueOn && dueOn < sentOn ? [buildFieldError('dueOn', 'assignment.problem.beforeLetter')] : []),
       ],
       async run(tx, {id, letter, visit}, input, {version}) {
         if (letter) await changeOversightLetter(tx, deps, {projectId: id, id: letter.id}, {...input, version})
@@ -112,7 +114,7 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
   form('answerWithdrawal', {
     path: `${projectRoute}/letters/:letter/answer/withdrawal`,
     load: sentLetter,
-    ...withdrawalForm(deps, answerWithdrawal),
+    ...withdrawalForm(deps, oversightAnswerWithdrawal),
     page: () => ({grave: true}),
   })
 }
@@ -127,8 +129,8 @@ function checkNumberAndDate(
 ) {
   if (!wasSent && !letter && !sentOn && !scan && !signerChanges) return []
   return [
-    ...(letter === null ? [problemAt('letter', 'resolutionLetter.problem.noNumber')] : []),
-    ...(sentOn === null ? [problemAt('sentOn', 'resolutionLetter.problem.noDay')] : []),
+    ...(letter === null ? [buildFieldError('letter', 'resolutionLetter.problem.noNumber')] : []),
+    ...(sentOn === null ? [buildFieldError('sentOn', 'resolutionLetter.problem.noDay')] : []),
   ]
 }
 

@@ -34,7 +34,7 @@ export const listSentOversightLetters = async (
   (await listLettersAndDrafts(db, projectIds)).filter((letter) => !isDraftLetter(letter))
 
 /** Returns a letter with the records that its document names, without checking any permission. */
-export async function letterWithProject(db: Reader, id: string) {
+export async function findLetterWithProject(db: Reader, id: string) {
   const letter = await rowById(db, 'oversightLetter', id)
   if (!letter) return null
   const project = orNotFound(await rowById(db, 'oversightProject', letter.projectId))
@@ -43,4 +43,4 @@ export async function letterWithProject(db: Reader, id: string) {
   return {letter, project, committee, visit}
 }
 
-export type LetterWithProject = NonNullable<Awaited<ReturnType<typeof letterWithProject>>>
+export type LetterWithProject = NonNullable<Awaited<ReturnType<typeof findLetterWithProject>>>

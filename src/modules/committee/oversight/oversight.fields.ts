@@ -3,7 +3,7 @@
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input, plainOptions, type VersionedInput} from '#web'
-import {choice, choices, problemAt} from '#web/fields'
+import {buildFieldError, choice, multipleChoiceSchema} from '#web/fields'
 import {answerFileFields} from '../assignment/assignment.fields.ts'
 import {oversightAddressees} from './letter.ts'
 import {visitFindingKinds} from './oversight.ts'
@@ -19,12 +19,12 @@ export const projectFields = {
 export type ProjectInput = Input<typeof projectFields>
 
 /** The checkboxes for the members who went on a visit. The values are the members' names. */
-export const visitMembersField = (names: readonly string[]) =>
-  field.custom({kind: 'checkboxes', options: plainOptions(names), optional: true}, choices(names))
+export const buildVisitingMembersField = (names: readonly string[]) =>
+  field.custom({kind: 'checkboxes', options: plainOptions(names), optional: true}, multipleChoiceSchema(names))
 
 export const visitFields = {
   visitedOn: field.actDay(),
-  members: visitMembersField([]),
+  members: buildVisitingMembersField([]),
   others: field.textarea(4000, {help: 'oversight.field.othersHelp', optional: true, rows: 2}),
   observations: field.textarea(20_000, {help: 'oversight.field.observationsHelp', rows: 8}),
   found: field.radios(visitFindingKinds, 'oversight.found'),
@@ -32,8 +32,8 @@ export const visitFields = {
 export type VisitInput = Input<typeof visitFields>
 
 export const validateOversightVisit = ({visitedOn, members, others}: Partial<VisitInput>, today: Day): Problem[] => [
-  ...(visitedOn && visitedOn > today ? [problemAt('visitedOn', 'oversight.problem.notYet')] : []),
-  ...(members?.length === 0 && others === null ? [problemAt('others', 'oversight.problem.nobodyWent')] : []),
+  ...(visitedOn && visitedOn > today ? [buildFieldError('visitedOn', 'oversight.problem.notYet')] : []),
+  ...(members?.length === 0 && others === null ? [buildFieldError('others', 'oversight.problem.nobodyWent')] : []),
 ]
 
 export const oversightLetterFields = {

@@ -1,7 +1,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {type FileView, listFileViewsByRecord} from '#services/files'
 import type {RecordTimeline} from '#services/history'
-import {confirmButton, fact, type PageReader, type PersonalReader, pageHead} from '#web'
+import {confirmButton, fact, type PageReader, type PageReaderWithActor, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {buildDraftLetterView, buildOversightLetterView, describeReportingDuty} from './letter.page.ts'
@@ -192,7 +192,7 @@ export async function loadVisitRemarkViews(
   deps: Deps,
   committee: CommitteeTable,
   projectId: string,
-  reader: PersonalReader,
+  reader: PageReaderWithActor,
 ) {
   const {t} = reader
   const all = await listVisitRemarks(deps.db, projectId)

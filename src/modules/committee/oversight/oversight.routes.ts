@@ -26,7 +26,7 @@ import {listCommitteeMembersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {buildHalfYearReport, type FiscalYearHalf} from './half-year.paper.ts'
 import {redactLetterAnswer} from './letter.page.ts'
-import {draftWithDocument} from './letter.paper.ts'
+import {addAddresseeToDraftLetter} from './letter.paper.ts'
 import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
 import {isDraftLetter} from './letter.ts'
 import {withLetterDocuments} from './letter-document.ts'
@@ -40,7 +40,7 @@ import {
   removeOversightVisit,
   removeVisitPicture,
 } from './oversight.actions.ts'
-import {projectFields, validateOversightVisit, visitFields, visitMembersField} from './oversight.fields.ts'
+import {buildVisitingMembersField, projectFields, validateOversightVisit, visitFields} from './oversight.fields.ts'
 import {
   listUnfinishedProjects,
   loadVisitRemarkViews,
@@ -77,7 +77,7 @@ const planCrumbs = (committee: CommitteeTable, year: number, t: Translate) => [
 ]
 
 /** Creates the form group for the forms under an oversight project's path. */
-export const projectForms = (router: Routes, deps: Deps) =>
+export const createOversightProjectFormGroup = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'oversight',
     keyOf,
@@ -108,7 +108,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${planRoute}/report`, (ctx) => showHalfYear(ctx, deps))
   router.get(projectRoute, (ctx) => showProject(ctx, deps))
-  const form = projectForms(router, deps)
+  const form = createOversightProjectFormGroup(router, deps)
   form('change', {
     path: `${projectRoute}/edit`,
     ...correctionForm(deps, projectCorrection),
@@ -124,7 +124,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
       postTo,
       load: (ctx) => loadVisitFormData(ctx, deps),
       fields: {...visitFields, pictures: field.files({accept: buildAcceptAttribute()})},
-      adapt: ({members}) => ({members: visitMembersField(members)}),
+      adapt: ({members}) => ({members: buildVisitingMembersField(members)}),
       widgets: ({members}) => (members.length > 0 ? {} : {members: null}),
       values({visit, members}) {
         if (!visit) return {}
@@ -262,7 +262,9 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
       deps.db,
       written.filter((letter) => !isDraftLetter(letter)),
     ),
-    drafts: await Promise.all(written.filter(isDraftLetter).map((draft) => draftWithDocument(deps, draft, project))),
+    drafts: await Promise.all(
+      written.filter(isDraftLetter).map((draft) => addAddresseeToDraftLetter(deps, draft, project)),
+    ),
     pictures: await listFileViewsByRecord(deps, visitSubject, ids, reader.t),
     remarksOn: await loadVisitRemarkViews(deps, committee, project.id, reader),
     history: await loadTimeline(deps, ctx.state.caller, projectSubject, project.id, reader.lang),

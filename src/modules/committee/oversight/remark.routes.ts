@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, formGroup, type Routes} from '#web'
-import {actingMemberChoice, actingMemberField, requireActingMembers} from '../committee/acting-member.ts'
+import {buildOnBehalfOfMemberField, onBehalfOfMemberField, requireActingMembers} from '../committee/acting-member.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
 import {loadProjectWithCommittee} from './oversight.routes.ts'
 import {listOversightVisits} from './oversight.store.ts'
@@ -33,11 +33,11 @@ export function remarkRoutes(router: Routes, deps: Deps): void {
   form('add', {
     path: remarksRoute,
     fields: {
-      memberId: actingMemberField,
+      memberId: onBehalfOfMemberField,
       text: field.textarea(4000, {optional: true}),
       pictures: field.files({accept: buildAcceptAttribute()}),
     },
-    adapt: ({acting}) => ({memberId: actingMemberChoice(acting)}),
+    adapt: ({acting}) => ({memberId: buildOnBehalfOfMemberField(acting)}),
     check: ({text, pictures}) =>
       text === null && pictures?.length === 0 ? [{field: 'text', message: {key: 'visitRemark.empty'}}] : [],
     lead: ({visit}) => ({on: visit.visitedOn}),

@@ -3,15 +3,15 @@ import {hash} from 'node:crypto'
 import {isDeepStrictEqual} from 'node:util'
 import {type Deps, transact} from '#core'
 import {orNotFound} from '#lib'
-import {countPages} from '#lib/pdf'
+import {countPdfSectionPagesInWorker} from '#lib/pdf'
 import {meetingById, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
-import {buildPackSections, type Pack, type PackSection, toUnrestrictedPack} from './pack.paper.ts'
+import {buildPackSections, type MeetingPack, type PackSection, toUnrestrictedPack} from './pack.paper.ts'
 import {listPackRevisions, replacePackRevisions} from './pack.store.ts'
 import {collectReservedLabels, reservePageLabels, type SectionRevision, sectionsAtEdition} from './page-numbers.ts'
 import {loadPackContent, type PackRequest} from './read-pack.ts'
 
-export type NumberedPack = Pack & {history: SectionRevision[]}
+export type NumberedPack = MeetingPack & {history: SectionRevision[]}
 
 /**
  * Loads the current meeting pack, numbers its pages and stores the numbers. Retries if another request numbered the
@@ -44,7 +44,7 @@ export async function numberPackPages(
   return isStored ? numbered : numberPackPages(deps, order)
 }
 
-async function nextHistory(stored: SectionRevision[], pack: Pack): Promise<SectionRevision[]> {
+async function nextHistory(stored: SectionRevision[], pack: MeetingPack): Promise<SectionRevision[]> {
   if (pack.row.noticeSentOn === null) return appendChangedSections([], {...pack, edition: 0})
   if (stored[0]?.edition !== 0) return appendChangedSections(stored, pack)
   if (stored[0].sectionId === 'before-upgrade') {
@@ -61,7 +61,7 @@ async function nextHistory(stored: SectionRevision[], pack: Pack): Promise<Secti
 }
 
 /** Returns the revision history with a new edition added, if any section differs from the previous edition. */
-async function appendChangedSections(earlier: SectionRevision[], pack: Pack): Promise<SectionRevision[]> {
+async function appendChangedSections(earlier: SectionRevision[], pack: MeetingPack): Promise<SectionRevision[]> {
   const enclosures = pack.items.flatMap((each) => each.enclosures)
   const successors = new Map(enclosures.flatMap(({id, replaces}) => replaces.map((old) => [old, id] as const)))
   const history = earlier.map((each) => ({...each, sectionId: successors.get(each.sectionId) ?? each.sectionId}))
@@ -100,7 +100,7 @@ async function pageCounts(sections: readonly PackSection[]): Promise<Map<string,
   const texts = sections.flatMap(({id, content}) => ('blocks' in content ? {id, content, key: hashOf(content)} : []))
   const unknown = new Map(texts.filter(({key}) => !pageCountCache.has(key)).map(({key, content}) => [key, content]))
   if (unknown.size > 0) {
-    const counting = countPages([...unknown.values()])
+    const counting = countPdfSectionPagesInWorker([...unknown.values()])
     counting.catch(() => pageCountCache.clear())
     for (const [at, key] of [...unknown.keys()].entries())
       pageCountCache.set(

@@ -2,10 +2,10 @@
 // edition.
 
 import {translator} from '#core'
-import type {Block, Book} from '#lib/pdf'
+import type {CombinedPdfDefinition, PdfParagraph} from '#lib/pdf'
 import {asFileName} from '../agenda/download-name.ts'
 import type {NumberedPack} from './number-pack.ts'
-import {buildPackSections, listEmbeddedEnclosures, type PackSection, packTitle} from './pack.paper.ts'
+import {buildPackSections, formatMeetingPackTitle, listEmbeddedEnclosures, type PackSection} from './pack.paper.ts'
 import {formatPageRange} from './pack.ts'
 import {collectReservedLabels, comparePageLabels, sectionsAtEdition} from './page-numbers.ts'
 
@@ -14,7 +14,7 @@ type NumberedSection = PackSection & {labels: string[]}
 const thai = translator('th')
 
 /** Builds a line of text that lists the given page ranges, or nothing if there are none. */
-function pagesLine(key: string, runs: string[][], style: Block['style'] = 'text'): Block[] {
+function pagesLine(key: string, runs: string[][], style: PdfParagraph['style'] = 'text'): PdfParagraph[] {
   const ranges = runs.toSorted((a, b) => comparePageLabels(a[0], b[0])).flatMap((run) => formatPageRange(run) ?? [])
   return ranges.length > 0 ? [{style, text: thai(key, {pages: ranges.join(', ')})}] : []
 }
@@ -23,10 +23,14 @@ function pagesLine(key: string, runs: string[][], style: Block['style'] = 'text'
  * Builds the layout of a meeting pack's PDF. If `since` is an edition number, only the pages that changed after that
  * edition are included. `lost` holds the IDs of files that can no longer be read.
  */
-export function buildPackBook(pack: NumberedPack, since: number | undefined, lost: ReadonlySet<string>): Book {
+export function buildMeetingPackLayout(
+  pack: NumberedPack,
+  since: number | undefined,
+  lost: ReadonlySet<string>,
+): CombinedPdfDefinition {
   const all = numberedSections(pack, lost)
   return {
-    title: packTitle(pack.row),
+    title: formatMeetingPackTitle(pack.row),
     pageWord: thai('pack.paper.page'),
     sections: since === undefined ? all : changesSince(pack, all, since),
     attachments: listEmbeddedEnclosures(pack).flatMap(({way, number, name, file: {id, mediaType}}, file) =>
@@ -70,9 +74,9 @@ function changesSince(
   // The list of changes names every section that is withheld from this user, not only newly withheld ones, because
   // Mukda does not record which sections the user received in the earlier edition.
   const absent = sections.map(({id, isAbsent}) => (isAbsent && now.get(id)?.labels) || [])
-  const blocks: Block[] = [
+  const blocks: PdfParagraph[] = [
     {style: 'heading', text: thai('pack.paper.sheet.title')},
-    {style: 'text', text: packTitle(row)},
+    {style: 'text', text: formatMeetingPackTitle(row)},
     {style: 'label', text: thai('pack.paper.sheet.editions', {since, edition})},
     ...pagesLine('pack.paper.sheet.replace', replaced),
     ...pagesLine('pack.paper.sheet.insert', inserted),

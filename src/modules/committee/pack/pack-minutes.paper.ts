@@ -1,7 +1,7 @@
 // Lays out the minutes awaiting confirmation inside a meeting pack, in the same order as
 // `views/committee/minutes/print.hbs`.
 import {translator} from '#core'
-import type {Block} from '#lib/pdf'
+import type {PdfParagraph} from '#lib/pdf'
 import type {MinutesDocument, MinutesItem} from '../minutes/minutes-document.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
@@ -9,29 +9,29 @@ import type {AgendaItemTable} from '../tables.ts'
  * An agenda item in one reader's pack. `leftOut` says why it is omitted: `withheld` if the reader may not read it, or
  * `apart` if the reader gets it separately.
  */
-export type ItemForReader = {item: AgendaItemTable; number: string; leftOut: 'withheld' | 'apart' | null}
+export type PackItemVisibility = {item: AgendaItemTable; number: string; leftOut: 'withheld' | 'apart' | null}
 
 /**
  * The earlier minutes in a pack, with the agenda items of that earlier meeting. An item `isRestricted` if it is secret
  * or someone was recused from it.
  */
-export type PackMinutes = {document: MinutesDocument; items: (ItemForReader & {isRestricted: boolean})[]}
+export type PackMinutes = {document: MinutesDocument; items: (PackItemVisibility & {isRestricted: boolean})[]}
 
 /**
  * A group of consecutive pages of the minutes in a meeting pack. `blocks` is their full text, and `shown` is the text
  * that the pack's recipient may see. `restricted` is set if the pages hold just one agenda item, which is secret or has
  * a recusal.
  */
-type MinutesPart = {key: string; blocks: Block[]; shown: Block[]; restricted?: ItemForReader}
+type MinutesPart = {key: string; blocks: PdfParagraph[]; shown: PdfParagraph[]; restricted?: PackItemVisibility}
 
 const thai = translator('th')
-const styledBlocks = (style: Block['style'], ...texts: (string | null)[]): Block[] =>
+const styledBlocks = (style: PdfParagraph['style'], ...texts: (string | null)[]): PdfParagraph[] =>
   texts.flatMap((text) => (text ? {style, text} : []))
-const labelledBlocks = (label: string, lines: string[]): Block[] =>
+const labelledBlocks = (label: string, lines: string[]): PdfParagraph[] =>
   lines.length > 0 ? [...styledBlocks('label', label), ...styledBlocks('text', ...lines)] : []
 const numberNames = (names: string[]) => names.map((name, at) => `${at + 1}. ${name}`)
 
-const openingBlocks = (document: MinutesDocument): Block[] => [
+const openingBlocks = (document: MinutesDocument): PdfParagraph[] => [
   ...styledBlocks('subtitle', document.title, document.number, document.when, document.where),
   ...labelledBlocks('ผู้มาประชุม', numberNames(document.present)),
   ...labelledBlocks('ผู้ไม่มาประชุม', numberNames(document.absent)),
@@ -40,13 +40,13 @@ const openingBlocks = (document: MinutesDocument): Block[] => [
   ...styledBlocks('text', ...(document.course ?? []), document.opening),
 ]
 
-const itemBlocks = ({title, paragraphs, resolution}: MinutesItem): Block[] => [
+const itemBlocks = ({title, paragraphs, resolution}: MinutesItem): PdfParagraph[] => [
   ...styledBlocks('label', title),
   ...styledBlocks('text', ...paragraphs),
   ...labelledBlocks('มติที่ประชุม', resolution),
 ]
 
-const closingBlocks = ({closing, ends, takenBy, checkedBy}: MinutesDocument): Block[] => [
+const closingBlocks = ({closing, ends, takenBy, checkedBy}: MinutesDocument): PdfParagraph[] => [
   ...styledBlocks('text', closing),
   ...styledBlocks('label', ends),
   ...styledBlocks('text', `(${takenBy}) ผู้จดรายงานการประชุม`, checkedBy && `(${checkedBy}) ผู้ตรวจรายงานการประชุม`),
@@ -60,7 +60,7 @@ const closingBlocks = ({closing, ends, takenBy, checkedBy}: MinutesDocument): Bl
 export function splitMinutesIntoParts({document, items}: PackMinutes): MinutesPart[] {
   let part: MinutesPart = {key: 'head', blocks: [], shown: []}
   const parts = [part]
-  function add(blocks: Block[], shown = blocks, restricted?: ItemForReader) {
+  function add(blocks: PdfParagraph[], shown = blocks, restricted?: PackItemVisibility) {
     if (restricted || part.restricted) {
       part = {key: restricted?.item.id ?? `after-${part.key}`, blocks: [], shown: [], ...(restricted && {restricted})}
       parts.push(part)

@@ -1,7 +1,7 @@
 // Registers the secret pages of a meeting pack as numbered copies in each item's register of confidential copies.
 import {can, type Deps, type Tx, transact, translator} from '#core'
 import {invalidField} from '#lib'
-import type {Book, Stamps} from '#lib/pdf'
+import type {CombinedPdfDefinition, PdfStampTexts} from '#lib/pdf'
 import {lockMeetingAgenda} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
@@ -14,15 +14,15 @@ import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {findSentMinutesText} from '../minutes/minutes.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {listItemsBarredToSeat, seatsOfActor} from '../ties.store.ts'
-import {listIncludedPackItems, type Pack} from './pack.paper.ts'
-import {meetingIdToConfirm} from './pack.ts'
+import {listIncludedPackItems, type MeetingPack} from './pack.paper.ts'
+import {findMeetingIdOfMinutesToConfirm} from './pack.ts'
 import type {PackRequest} from './read-pack.ts'
 
 const thai = translator('th')
 
 const isSecret = ({secrecy, state}: AgendaItemTable) => secrecy !== 'open' && state !== 'withdrawn'
 
-export const listSecretPackItems = (pack: Pack, {sections}: Book): AgendaItemTable[] =>
+export const listSecretPackItems = (pack: MeetingPack, {sections}: CombinedPdfDefinition): AgendaItemTable[] =>
   listIncludedPackItems(pack).filter(({id}) => sections.some(({stamp}) => stamp === id))
 
 /**
@@ -34,13 +34,13 @@ export async function issueCopyStamps(
   deps: Deps,
   {row, caller, member}: PackRequest,
   secret: AgendaItemTable[],
-): Promise<Stamps> {
+): Promise<PdfStampTexts> {
   if (secret.length === 0) return {}
   const seat = member ?? (await seatsOfActor(deps.db, caller.actor)).find((it) => it.committeeId === row.committeeId)
   const name = member?.name ?? caller.actor.name
   const isOwnCopy = (copy: ItemCopyTable) =>
     copy.memberId === seat?.id && (member ? isCopyUnreturned(copy) : copy.electronic === 1)
-  const stamps: Stamps = {}
+  const stamps: PdfStampTexts = {}
   for (const item of secret) {
     const number =
       (await listItemCopies(deps.db, item.id)).find(isOwnCopy)?.number ??
@@ -54,13 +54,13 @@ export async function issueCopyStamps(
  * Records that a member receives a printed meeting pack. A numbered copy is registered for each secret item that the
  * member may read and has no copy of yet, including secret items in the enclosed minutes of earlier meetings.
  */
-export async function registerPaperPack(tx: Tx, meetingId: string, memberId: string): Promise<void> {
+export async function registerPrintedSecretCopies(tx: Tx, meetingId: string, memberId: string): Promise<void> {
   const meeting = await lockMeetingAgenda(tx, meetingId)
   const member = (await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn)).find(({id}) => id === memberId)
   if (!member) throw invalidField('memberId', 'agenda.copy.notToHim')
   const barred = await listItemsBarredToSeat(tx.db, member)
   const all = await listVisibleAgendaItems(tx.db, tx.ability, meetingId)
-  for (const earlier of all.filter(({id}) => !barred.includes(id)).map(meetingIdToConfirm)) {
+  for (const earlier of all.filter(({id}) => !barred.includes(id)).map(findMeetingIdOfMinutesToConfirm)) {
     if (!earlier || !(await findSentMinutesText(tx.db, earlier))) continue
     await meetings.locked(tx, earlier, null)
     all.push(...(await listVisibleAgendaItems(tx.db, tx.ability, earlier)))
@@ -78,7 +78,7 @@ export async function registerPaperPack(tx: Tx, meetingId: string, memberId: str
  * Records a pack's download in the history of the meeting and of each secret item, so that the item's secretary sees
  * every download.
  */
-export async function recordPackDownload(tx: Tx, pack: Pack, secret: AgendaItemTable[]): Promise<void> {
+export async function recordPackDownload(tx: Tx, pack: MeetingPack, secret: AgendaItemTable[]): Promise<void> {
   meetings.tell(tx, pack.row, 'pack-downloaded')
   for (const item of secret) agendaItems.tell(tx, item, 'pack-downloaded')
 }

@@ -1,6 +1,6 @@
 import type {Caller, Deps} from '#core'
 import {type JobRunner, scheduleJob} from '#services/jobs'
-import {readEnclosuresJob} from '../agenda/agenda-item.ts'
+import {renderEnclosuresJobName} from '../agenda/agenda-item.ts'
 import {renderEnclosures, rerenderEnclosure} from '../agenda/enclosure.ts'
 import {findNextEnclosureToRetry, listUnrenderedEnclosures} from '../agenda/papers.store.ts'
 import {meetingById} from '../meeting/meeting.store.ts'
@@ -11,7 +11,7 @@ async function numberPackIfNoticeSent(deps: Deps, caller: Caller, meetingId: str
   if (row?.noticeSentOn) await numberPackPages(deps, {row, caller, member: null})
 }
 
-export const numberChangedPack: JobRunner = async (deps, {caller, payload}) => {
+export const renumberMeetingPackPages: JobRunner = async (deps, {caller, payload}) => {
   await numberPackIfNoticeSent(deps, caller, String(payload.meetingId))
   return {}
 }
@@ -20,7 +20,7 @@ export const numberChangedPack: JobRunner = async (deps, {caller, payload}) => {
  * The job that prepares enclosures for meeting packs. It processes new files first, then files that are due for a
  * retry, and schedules its own next run.
  */
-export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
+export const renderPendingEnclosures: JobRunner = async (deps, {caller, signal}) => {
   const begunAt = deps.clock.now()
   while (!signal.aborted) {
     const files = await listUnrenderedEnclosures(deps.db, null)
@@ -33,7 +33,7 @@ export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
       await rerenderEnclosure(deps, caller, next)
     } else {
       if (next?.retryAt && deps.config.libreOffice)
-        await scheduleJob(deps.db, {kind: readEnclosuresJob, slot: readEnclosuresJob, runAt: next.retryAt})
+        await scheduleJob(deps.db, {kind: renderEnclosuresJobName, slot: renderEnclosuresJobName, runAt: next.retryAt})
       return {}
     }
   }

@@ -1,15 +1,15 @@
 // Builds the sections of a meeting pack. Every reader's pack has the same sections, so page numbers are the same for
 // everyone. A placeholder replaces a section that the reader may not read.
 import {translator} from '#core'
-import type {Block, Section} from '#lib/pdf'
+import type {PdfParagraph, PdfSection} from '#lib/pdf'
 import type {FileTable, Rendition} from '#services/files'
 import {agendaParts} from '../agenda/agenda-item.ts'
-import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {minutesSectionId} from './pack.ts'
-import {type ItemForReader, type PackMinutes, splitMinutesIntoParts} from './pack-minutes.paper.ts'
+import {type PackItemVisibility, type PackMinutes, splitMinutesIntoParts} from './pack-minutes.paper.ts'
 
 /**
  * A file enclosed with an agenda item. `way` is `joined` if its pages are merged into the PDF, or `attached` if it is a
@@ -36,7 +36,7 @@ type CarriedOverContent = {
   questions: string[]
 }
 
-export type PackItem = ItemForReader & {
+export type PackItem = PackItemVisibility & {
   enclosures: PackEnclosure[]
   minutes: PackMinutes | null
   carried: CarriedOverContent | null
@@ -45,35 +45,35 @@ export type PackItem = ItemForReader & {
 /**
  * A section of a meeting pack. If `isAbsent` is set, the section is omitted, and at most one placeholder page says why.
  */
-export type PackSection = Section & {isAbsent?: boolean; rendition?: Rendition}
+export type PackSection = PdfSection & {isAbsent?: boolean; rendition?: Rendition}
 
-export type Pack = {row: MeetingRow; edition: number; items: PackItem[]}
+export type MeetingPack = {row: MeetingRow; edition: number; items: PackItem[]}
 
 const thai = translator('th')
 const t = (key: string, values = {}) => thai(`pack.paper.${key}`, values)
-const note = (text: string): Block => ({style: 'note', text})
-const isSecret = ({item}: ItemForReader) => item.secrecy !== 'open'
+const note = (text: string): PdfParagraph => ({style: 'note', text})
+const isSecret = ({item}: PackItemVisibility) => item.secrecy !== 'open'
 const isOnAgenda = ({item}: PackItem) => item.state !== 'withdrawn'
 
-export const packTitle = (row: MeetingRow): string =>
-  `${t('title')}${spaceBeforeAbbreviation(row.committeeName)} ${buildMeetingHeading(row).nth}`
+export const formatMeetingPackTitle = (row: MeetingRow): string =>
+  `${t('title')}${prependSpaceIfAbbreviated(row.committeeName)} ${buildMeetingHeading(row).nth}`
 
 /**
  * Lists the enclosures whose content goes into the PDF. The PDF's layout refers to them by their index in this list.
  */
-export const listEmbeddedEnclosures = ({items}: Pack): PackEnclosure[] =>
+export const listEmbeddedEnclosures = ({items}: MeetingPack): PackEnclosure[] =>
   items.flatMap(({leftOut, enclosures}) =>
     leftOut ? [] : enclosures.filter(({way}) => way === 'joined' || way === 'attached'),
   )
 
 /** Lists the agenda items in this reader's pack, including the items of the earlier minutes. */
-export const listIncludedPackItems = ({items}: Pack) =>
+export const listIncludedPackItems = ({items}: MeetingPack) =>
   items
-    .flatMap((each): ItemForReader[] => (each.leftOut ? [] : [each, ...(each.minutes?.items ?? [])]))
+    .flatMap((each): PackItemVisibility[] => (each.leftOut ? [] : [each, ...(each.minutes?.items ?? [])]))
     .flatMap(({item, leftOut}) => (leftOut ? [] : item))
 
 /** Returns the pack with nothing left out, as for a user who may read everything. */
-export const toUnrestrictedPack = (pack: Pack): Pack => ({
+export const toUnrestrictedPack = (pack: MeetingPack): MeetingPack => ({
   ...pack,
   items: pack.items.map(({minutes, ...each}) => ({
     ...each,
@@ -86,7 +86,7 @@ export const toUnrestrictedPack = (pack: Pack): Pack => ({
  * Builds a pack's sections: cover, table of contents, items, minutes and enclosures. `lost` holds the IDs of files that
  * can no longer be read.
  */
-export function buildPackSections(pack: Pack, lost: ReadonlySet<string>): PackSection[] {
+export function buildPackSections(pack: MeetingPack, lost: ReadonlySet<string>): PackSection[] {
   const included = listEmbeddedEnclosures(pack)
   const footer = `${pack.row.committeeName} ${buildMeetingHeading(pack.row).nth}`
   const contents = {
@@ -108,7 +108,7 @@ export function buildPackSections(pack: Pack, lost: ReadonlySet<string>): PackSe
   ]
 }
 
-function buildCover(pack: Pack): Section {
+function buildCover(pack: MeetingPack): PdfSection {
   const {row, edition} = pack
   const {nth, when, where} = buildMeetingHeading(row)
   const lines = [row.committeeName, nth, when, where, t(row.state === 'draft' ? 'draft' : 'edition', {edition})]
@@ -117,7 +117,7 @@ function buildCover(pack: Pack): Section {
   return {
     id: 'cover',
     content: {
-      blocks: [{style: 'title', text: t('title')}, ...lines.map((text): Block => ({style: 'subtitle', text}))],
+      blocks: [{style: 'title', text: t('title')}, ...lines.map((text): PdfParagraph => ({style: 'subtitle', text}))],
     },
     ...(mark && {mark}),
   }
@@ -133,18 +133,18 @@ function contentsLabel(each: PackItem): string {
   return `${number} ${isSecret(each) ? t('secretItem') : item.title}`
 }
 
-function buildTableOfContents({items}: Pack): Block[] {
-  const entries = (each: PackItem): Block[] => {
+function buildTableOfContents({items}: MeetingPack): PdfParagraph[] {
+  const entries = (each: PackItem): PdfParagraph[] => {
     if (!isOnAgenda(each)) return [{style: 'entry', text: `${each.number} ${thai('agenda.state.withdrawn')}`}]
     const enclosures = each.leftOut || isSecret(each) ? [] : enclosureEntries(each)
     return [{style: 'entry', text: contentsLabel(each), pageOf: each.item.id}, ...enclosures]
   }
   return [
     {style: 'heading', text: t('contents')},
-    ...agendaParts.flatMap((part): Block[] => {
+    ...agendaParts.flatMap((part): PdfParagraph[] => {
       const own = items.filter(({item}) => item.part === Number(part))
       const heading = t('part', {part, name: thai(`agenda.part.${part}`)})
-      const none: Block = {style: 'entry', text: t('none')}
+      const none: PdfParagraph = {style: 'entry', text: t('none')}
       return [{style: 'label', text: heading}, ...(own.length > 0 ? own.flatMap(entries) : [none])]
     }),
   ]
@@ -153,20 +153,20 @@ function buildTableOfContents({items}: Pack): Block[] {
 const whyNoPages = ({outcome}: Rendition) =>
   ['unfaithful', 'linked', 'waiting'].includes(outcome) ? `${t(`why.${outcome}`)} ` : ''
 
-const enclosureEntry = ({id, number, name, way, rendition}: PackEnclosure): Block =>
+const enclosureEntry = ({id, number, name, way, rendition}: PackEnclosure): PdfParagraph =>
   way === 'joined'
     ? {style: 'subentry', text: `${number} ${name}`, pageOf: id}
     : {style: 'subentry', text: `${number} ${name} (${whyNoPages(rendition)}${t(`way.${way}`)})`}
 
 const minutesTitle = ({document}: PackMinutes) => t('minutesOf', {nth: document.number})
 
-function enclosureEntries({item, minutes, enclosures}: PackItem): Block[] {
+function enclosureEntries({item, minutes, enclosures}: PackItem): PdfParagraph[] {
   const entries = enclosures.map(enclosureEntry)
   if (!minutes) return entries
   return [{style: 'subentry', text: minutesTitle(minutes), pageOf: minutesSectionId(item.id, 'head')}, ...entries]
 }
 
-const secrecyMarkAndStamp = (each: ItemForReader) =>
+const secrecyMarkAndStamp = (each: PackItemVisibility) =>
   isSecret(each) && !each.leftOut ? {mark: thai(`agenda.secrecy.${each.item.secrecy}`), stamp: each.item.id} : {}
 
 function itemSection(each: PackItem, footer: string): PackSection {
@@ -175,14 +175,14 @@ function itemSection(each: PackItem, footer: string): PackSection {
   const readable = notes.filter(({isWithheld}) => !isWithheld)
   const enclosures = enclosureEntries(each)
   const hasMinutes = each.minutes || each.enclosures.some(({file}) => file.subject === meetingSubject)
-  const part = (label: string, text: string | null): Block[] =>
+  const part = (label: string, text: string | null): PdfParagraph[] =>
     text
       ? [
           {style: 'label', text: label},
           {style: 'text', text},
         ]
       : []
-  const blocksWith = (shown: CarriedOverContent['notes']): Block[] => [
+  const blocksWith = (shown: CarriedOverContent['notes']): PdfParagraph[] => [
     note(t('part', {part: item.part, name: thai(`agenda.part.${item.part}`)})),
     {style: 'heading', text: `${number} ${item.title}`},
     ...(item.sourceSubject === meetingSubject && !hasMinutes ? [note(t('minutes'))] : []),

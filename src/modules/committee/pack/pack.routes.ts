@@ -3,7 +3,7 @@ import {Readable} from 'node:stream'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, recordReadAccess} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
-import {type BoundBook, bindBook, buildStampedCopy} from '#lib/pdf'
+import {buildCombinedPdfInWorker, buildStampedCopy, type UnstampedPdf} from '#lib/pdf'
 import {formatFileSize, loadRenditionBytes} from '#services/files'
 import {formatDay} from '#thai'
 import {
@@ -20,19 +20,19 @@ import {
 import {asFileName} from '../agenda/download-name.ts'
 import {isInquiryCommittee, isMeetingOver} from '../meeting/meeting.ts'
 import {
+  buildMemberSelectOptions,
   canEditMeeting,
   meetingCrumbs,
   requireEditableMeeting,
   requireVisibleMeeting,
-  seatOptions,
 } from '../meeting/meeting-reading.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {type NumberedPack, numberPackPages} from './number-pack.ts'
-import {issueCopyStamps, listSecretPackItems, recordPackDownload, registerPaperPack} from './pack.actions.ts'
+import {issueCopyStamps, listSecretPackItems, recordPackDownload, registerPrintedSecretCopies} from './pack.actions.ts'
 import {listEmbeddedEnclosures} from './pack.paper.ts'
 import {listPackEditions} from './pack.store.ts'
 import {packFilePath, packPath} from './pack.ts'
-import {buildPackBook} from './pack-edition.paper.ts'
+import {buildMeetingPackLayout} from './pack-edition.paper.ts'
 import {currentPackEdition, type PackRequest} from './read-pack.ts'
 
 /**
@@ -40,7 +40,7 @@ import {currentPackEdition, type PackRequest} from './read-pack.ts'
  * Members who may read the same items share one cached PDF, and each member's name and copy number are stamped on
  * afterwards.
  */
-const packCache = new Map<string, Promise<BoundBook>>()
+const packCache = new Map<string, Promise<UnstampedPdf>>()
 const cacheLifetimeMs = 5 * 60_000
 
 /**
@@ -57,7 +57,7 @@ let assemblyQueue: Promise<unknown> = Promise.resolve()
  */
 async function makePack(deps: Deps, order: PackRequest, progress = (_done: number) => {}) {
   const pack = await numberPackPages(deps, order, (done) => progress(done / 2))
-  const book = buildPackBook(pack, order.since, new Set())
+  const book = buildMeetingPackLayout(pack, order.since, new Set())
   const secret = listSecretPackItems(pack, book)
   const stamps = await issueCopyStamps(deps, order, secret)
   const key = hash('sha256', JSON.stringify([book, listEmbeddedEnclosures(pack).map(({file}) => file.id)]))
@@ -80,7 +80,7 @@ async function assemblePack(
   for (const oldest of packCache.keys()) if (packCache.size >= maxCached) packCache.delete(oldest)
   const mine = assemblyQueue.then(async () => {
     const {book, files} = await read()
-    return bindBook(book, files, progress)
+    return buildCombinedPdfInWorker(book, files, progress)
   })
   assemblyQueue = Promise.allSettled([mine]).then(() => {})
   try {
@@ -101,7 +101,7 @@ async function loadBookWithFiles(deps: Deps, pack: NumberedPack, since: number |
     if (!bytes) lost.add(file.id)
     files.push(bytes ?? new Uint8Array())
   }
-  return {book: buildPackBook(pack, since, lost), files}
+  return {book: buildMeetingPackLayout(pack, since, lost), files}
 }
 
 type PackBuild = {done: number; ended: Promise<unknown>; size: number | null; error: unknown}
@@ -143,10 +143,10 @@ export function packRoutes(router: Routes, deps: Deps): void {
     path: `${packPath(':id')}/paper`,
     fields: {memberId: field.reference()},
     widgets: async (row) => ({
-      memberId: {options: seatOptions(await listSeatsOnDate(deps.db, row.committeeId, row.heldOn))},
+      memberId: {options: buildMemberSelectOptions(await listSeatsOnDate(deps.db, row.committeeId, row.heldOn))},
     }),
     async run(tx, {id}, {memberId}) {
-      await registerPaperPack(tx, id, memberId)
+      await registerPrintedSecretCopies(tx, id, memberId)
       return memberId
     },
     redirect: (member, {id}) => withQuery(packPath(id), {member}),

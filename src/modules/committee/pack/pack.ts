@@ -6,10 +6,10 @@ import type {AgendaItemTable} from '../tables.ts'
 export const packPath = (meetingId: string): string => `${meetingPath(meetingId)}/pack`
 export const packFilePath = (meetingId: string): string => `${packPath(meetingId)}.pdf`
 
-export const numberPackJob = 'committee.number-pack'
+export const packPageNumberingJobName = 'committee.number-pack'
 
 /** The id of the meeting whose minutes this item is to confirm. */
-export const meetingIdToConfirm = ({sourceSubject, sourceId, state}: AgendaItemTable): string | null =>
+export const findMeetingIdOfMinutesToConfirm = ({sourceSubject, sourceId, state}: AgendaItemTable): string | null =>
   sourceSubject === meetingSubject && state !== 'withdrawn' ? sourceId : null
 
 /** Returns the section ID of one part of the minutes that an item confirms. The minutes can span several sections. */

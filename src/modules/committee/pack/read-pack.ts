@@ -4,16 +4,16 @@ import {type Caller, type Deps, translator} from '#core'
 import {pluckIds} from '#lib'
 import {findLastEditionNumber} from '#services/documents'
 import {
-  currentFiles,
   type FileTable,
   filesOfRecords,
-  fileTitle,
   listEarlierFileVersions,
+  listLatestFileVersions,
   type Rendition,
+  readFileDisplayTitle,
   readFileName,
 } from '#services/files'
 import {countAgendaChanges, listAllAgendaItems, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
-import {agendaItemSubject, enclosureNumber, numberAgendaItems} from '../agenda/agenda-item.ts'
+import {agendaItemSubject, formatEnclosureNumber, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {listCarriedOverQuestions, listItemDeferrals} from '../agenda/deferral.ts'
 import {renderEnclosures} from '../agenda/enclosure.ts'
 import {listMeetingCopies} from '../agenda/item-copy.store.ts'
@@ -27,9 +27,9 @@ import {findSentMinutesText} from '../minutes/minutes.store.ts'
 import {parseStoredMinutes} from '../minutes/minutes-document.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {listItemsBarredToSeat} from '../ties.store.ts'
-import type {Pack, PackEnclosure, PackItem} from './pack.paper.ts'
+import type {MeetingPack, PackEnclosure, PackItem} from './pack.paper.ts'
 import {listPackEditions} from './pack.store.ts'
-import {maxPackMegabytes, meetingIdToConfirm, minutesSectionId} from './pack.ts'
+import {findMeetingIdOfMinutesToConfirm, maxPackMegabytes, minutesSectionId} from './pack.ts'
 import type {PackMinutes} from './pack-minutes.paper.ts'
 
 /**
@@ -60,18 +60,22 @@ async function loadAgendaWithFiles({db}: Deps, row: MeetingRow) {
   const ids = items.flatMap(({id, state}) => (state === 'withdrawn' ? [] : id))
   const versions = await filesOfRecords(db, agendaItemSubject, ids)
   const earlier = await Promise.all(
-    items.flatMap((item) => meetingIdToConfirm(item) ?? []).map((id) => meetingById(db, id)),
+    items.flatMap((item) => findMeetingIdOfMinutesToConfirm(item) ?? []).map((id) => meetingById(db, id)),
   )
   // Scanned minutes with secret matters are left out entirely, because a scan cannot be redacted.
   const onPaper = earlier.flatMap((meeting) =>
     meeting && isMeetingFromPaper(meeting) && !meeting.secret ? meeting.id : [],
   )
   const scans = (await filesOfRecords(db, meetingSubject, onPaper)).filter(({sealed}) => !sealed)
-  return {items, numbers, versions, files: [...currentFiles(versions), ...scans]}
+  return {items, numbers, versions, files: [...listLatestFileVersions(versions), ...scans]}
 }
 
 /** Loads the content of a pack for one reader. `progress` is called only if enclosures have to be processed first. */
-export async function loadPackContent(deps: Deps, order: PackRequest, progress: (done: number) => void): Promise<Pack> {
+export async function loadPackContent(
+  deps: Deps,
+  order: PackRequest,
+  progress: (done: number) => void,
+): Promise<MeetingPack> {
   const {row, caller} = order
   const {items, numbers, versions, files} = await loadAgendaWithFiles(deps, row)
   const renditions = await renderEnclosures(deps, caller, files, progress)
@@ -79,7 +83,7 @@ export async function loadPackContent(deps: Deps, order: PackRequest, progress: 
   let remainingBytes = maxPackMegabytes * 1024 * 1024
   const enclosuresOf = (item: AgendaItemTable, number: string) =>
     files
-      .filter(({subjectId}) => subjectId === item.id || subjectId === meetingIdToConfirm(item))
+      .filter(({subjectId}) => subjectId === item.id || subjectId === findMeetingIdOfMinutesToConfirm(item))
       .flatMap((file, at): PackEnclosure | [] => {
         const rendition = renditions.get(file.id)
         if (!rendition) return []
@@ -88,12 +92,14 @@ export async function loadPackContent(deps: Deps, order: PackRequest, progress: 
         const way = size > remainingBytes ? 'too-large' : wanted
         if (way === wanted) remainingBytes -= size
         // A PDF attachment needs its file extension in order to open.
-        const name = fileTitle(deps, file) + (way === 'attached' ? extname(readFileName(deps, file)) : '')
+        const name = readFileDisplayTitle(deps, file) + (way === 'attached' ? extname(readFileName(deps, file)) : '')
         const id = file.subjectId === item.id ? file.id : minutesSectionId(item.id, file.id)
         const replaces = pluckIds(listEarlierFileVersions(versions, file))
-        return {id, replaces, number: enclosureNumber(item, number, at), name, file, rendition, way}
+        return {id, replaces, number: formatEnclosureNumber(item, number, at), name, file, rendition, way}
       })
-  const minutes = await Promise.all(items.map((item) => loadPackMinutes(deps, order, meetingIdToConfirm(item))))
+  const minutes = await Promise.all(
+    items.map((item) => loadPackMinutes(deps, order, findMeetingIdOfMinutesToConfirm(item))),
+  )
   const carried = await Promise.all(items.map((item) => loadCarriedOverContent(deps, order, item)))
   return {
     row,

@@ -8,12 +8,17 @@ type RecordedRecusals = {recusals: readonly RecusalTable[]}
 
 export const challengeFieldNames = ['challenged', 'challengeGround', 'keepVotesFor'] as const
 
-export const recordedChallenges = ({recusals}: RecordedRecusals, itemId: string): RecusalTable[] =>
+export const listChallengesWhereMemberStayed = ({recusals}: RecordedRecusals, itemId: string): RecusalTable[] =>
   recusals.filter((each) => each.itemId === itemId && each.kept === 1 && each.liftedAt === null)
 
-export const challengeRows = (recorded: RecordedRecusals, itemId: string) =>
-  [...recordedChallenges(recorded, itemId), null].map((recusal, index) => ({key: `${itemId}-${index}`, recusal}))
+export const buildChallengeBallotRows = (recorded: RecordedRecusals, itemId: string) =>
+  [...listChallengesWhereMemberStayed(recorded, itemId), null].map((recusal, index) => ({
+    key: `${itemId}-${index}`,
+    recusal,
+  }))
 
 /** Returns the form field names of all challenge ballots of an item. */
-export const itemChallengeFieldNames = (recorded: RecordedRecusals, itemId: string): string[] =>
-  challengeRows(recorded, itemId).flatMap(({key}) => challengeFieldNames.map((name) => field.rowField(name, key)))
+export const listChallengeBallotFieldNames = (recorded: RecordedRecusals, itemId: string): string[] =>
+  buildChallengeBallotRows(recorded, itemId).flatMap(({key}) =>
+    challengeFieldNames.map((name) => field.rowField(name, key)),
+  )

@@ -11,7 +11,7 @@ import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
 import {assertResolutionUnused, correctVote} from '../correction/correction.actions.ts'
 import {replaceBallots} from '../correction/correction.store.ts'
-import {recountConflicts, recuseFromLaterItems} from '../correction/item-correction.actions.ts'
+import {recountConflictedVoters, recuseFromLaterItems} from '../correction/item-correction.actions.ts'
 import {undoItemCarryOver} from '../correction/reopening.actions.ts'
 import {removeResolutionWithTasks} from '../from-paper/past-resolution.actions.ts'
 import {findNextMeeting} from '../meeting/meeting.store.ts'
@@ -20,7 +20,7 @@ import {buildVoteDecision, type VoteDecision} from '../resolution/decision.ts'
 import {addResolution, summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
 import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
 import type {ItemState, MeetingTable, ResolutionTable} from '../tables.ts'
-import {recordedChallenges} from './challenges.ts'
+import {listChallengesWhereMemberStayed} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, recordedOutcome, wasItemConsidered} from './proceedings.ts'
 import {recordedItemAttendance} from './recorded-values.ts'
@@ -152,7 +152,7 @@ async function recordChallenges(tx: Tx, {item, challenges, before, reason}: Item
     after: {name: before.seats.find(({id}) => id === memberId)?.name ?? ''},
     ...(reason && {reason}),
   })
-  for (const recusal of recordedChallenges(before, item.id))
+  for (const recusal of listChallengesWhereMemberStayed(before, item.id))
     if (!challenges.some(({recorded}) => recorded?.id === recusal.id))
       await recusals.remove(tx, recusal, 'recusal-lifted', named(recusal.memberId))
   for (const {seat, challengeGround: ground, keepVotesFor, unchallenged, recorded} of challenges) {
@@ -200,5 +200,5 @@ async function correctResolution(tx: Tx, change: ItemChange, resolution: Resolut
     hasChangedFields(resolution, {way, ...wording, ...counts, present: quorum.present, entitled: quorum.entitled})
   )
     await correctVote(tx, row.id, item.id, {...vote, ...wording, reason, version: item.version})
-  await recountConflicts(tx, room, item, reason)
+  await recountConflictedVoters(tx, room, item, reason)
 }

@@ -5,21 +5,21 @@ import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {addConfirmationsToUpcomingMeetings} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {replaceAttendance} from '../correction/correction.store.ts'
-import {electronicMeetingColumns} from '../meeting/meeting.actions.ts'
+import {buildElectronicMeetingColumns} from '../meeting/meeting.actions.ts'
 import {meetingReplies, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {isActualEventTime} from '../meeting/meeting.ts'
 import {replyToNotice} from '../meeting/notice.actions.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {beginMinutes, editMinutes} from '../minutes/minutes.actions.ts'
 import {minutesOfMeeting} from '../minutes/minutes.store.ts'
-import {conflictWithValues, deferUndecidedItems} from '../room/room.actions.ts'
+import {buildConflictRefusal, deferUndecidedItems} from '../room/room.actions.ts'
 import type {AttendanceTable} from '../tables.ts'
 import {deleteProceedingsDrafts} from './draft.store.ts'
 import {recordItemOutcome} from './item-outcome.actions.ts'
-import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
+import type {ProceedingsAttendanceInput, ProceedingsInput, ProceedingsMeetingInput} from './proceedings.fields.ts'
 import {type Proceedings, readProceedings} from './proceedings.store.ts'
 import {canRecordProceedings} from './proceedings.ts'
-import {discussionOrderNumbers, proceedingsVersion, recordedItemAttendance} from './recorded-values.ts'
+import {calculateProceedingsVersion, numberItemsByDiscussionOrder, recordedItemAttendance} from './recorded-values.ts'
 import {interpretProceedingsForm, type SubmittedMeeting} from './stated-meeting.ts'
 import {toItemFieldProblems} from './validation.ts'
 
@@ -27,10 +27,10 @@ import {toItemFieldProblems} from './validation.ts'
  * Checks that the meeting's proceedings can be recorded or corrected now.
  * @throws Refusal conflict: no notice was sent, the meeting was not held, or its minutes are confirmed
  */
-export function requireOpenProceedings({row, minutes, isSecretary}: Proceedings, today: string): void {
+export function assertProceedingsEditable({row, minutes, isSecretary}: Proceedings, today: string): void {
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state === 'called' && row.heldOn > today)
-    throw conflictWithValues('meeting.problem.notToday', {day: row.heldOn})
+    throw buildConflictRefusal('meeting.problem.notToday', {day: row.heldOn})
   if (!canRecordProceedings(row, today))
     throw conflict(row.state === 'ended' ? 'pastMeeting.problem.onPaper' : 'correction.problem.meetingFirst')
   if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
@@ -42,7 +42,7 @@ export async function lockProceedings(tx: Tx, meetingId: string): Promise<Procee
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const row = orNotFound(await visibleMeeting(tx.db, tx.ability, meetingId))
   const proceedings = await readProceedings(tx.db, row, tx.ability)
-  requireOpenProceedings(proceedings, tx.today)
+  assertProceedingsEditable(proceedings, tx.today)
   return proceedings
 }
 
@@ -60,7 +60,7 @@ export async function recordProceedings(
   version: number,
 ) {
   const before = await lockProceedings(tx, meetingId)
-  if (version !== proceedingsVersion(before)) throw conflict('refusal.changed')
+  if (version !== calculateProceedingsVersion(before)) throw conflict('refusal.changed')
   const stated = interpretProceedingsForm(before, input)
   const {meeting, hasFailed, hours} = stated
   const reason = input.reason ?? undefined
@@ -70,7 +70,7 @@ export async function recordProceedings(
   } else meetings.tell(tx, before.row, 'record-corrected', reason ? {reason} : {})
 
   const row = await meetings.locked(tx, meetingId, null)
-  const order = discussionOrderNumbers(before)
+  const order = numberItemsByDiscussionOrder(before)
   const problems: Problem[] = []
   for (const each of stated.items) {
     const orderTaken = each.statement.order ?? order.get(each.item.id) ?? null
@@ -99,7 +99,7 @@ export async function recordProceedings(
  */
 async function freezeHiddenItemAttendance(tx: Tx, before: Proceedings, {hours}: SubmittedMeeting): Promise<void> {
   const all = await listAllAgendaItems(tx.db, before.row.id)
-  const order = discussionOrderNumbers({row: before.row, items: all})
+  const order = numberItemsByDiscussionOrder({row: before.row, items: all})
   for (const item of all) {
     if (before.editable.some(({id}) => id === item.id) || (item.openedAt ?? item.closedAt) === null) continue
     const isCutOff = item.closedAt === null || (item.state === 'deferred' && item.closedAt === before.row.endedAt)
@@ -120,13 +120,13 @@ async function recordMeeting(
   tx: Tx,
   before: Proceedings,
   stated: SubmittedMeeting,
-  meeting: MeetingStatement,
+  meeting: ProceedingsMeetingInput,
   reason?: string,
 ) {
   const {row, seats} = before
   const {hours, room, quorum, presiderId, hasFailed} = stated
   await replaceAttendance(tx.db, row.id, room.stays)
-  const place = {place: meeting.place, ...electronicMeetingColumns({...meeting, link: row.link ?? null})}
+  const place = {place: meeting.place, ...buildElectronicMeetingColumns({...meeting, link: row.link ?? null})}
   const course = hasFailed
     ? ({state: 'failed', endedAt: hours.endedAt} as const)
     : ({state: 'ended', ...hours, hours: null, members: quorum.entitled, present: quorum.present, presiderId} as const)
@@ -143,7 +143,11 @@ async function recordMeeting(
 }
 
 /** Stores each absent member's reason in that member's reply to the invitation. */
-async function recordAbsences(tx: Tx, before: Proceedings, members: readonly MemberStatement[]): Promise<void> {
+async function recordAbsences(
+  tx: Tx,
+  before: Proceedings,
+  members: readonly ProceedingsAttendanceInput[],
+): Promise<void> {
   const {row, seats} = before
   for (const {key: memberId, attendance, absence} of members) {
     const reply = before.replies.find((each) => each.memberId === memberId)
@@ -157,7 +161,7 @@ async function recordAbsences(tx: Tx, before: Proceedings, members: readonly Mem
   }
 }
 
-async function draftMinutes(tx: Tx, {row, minutes: earlier}: Proceedings, {guests, takenBy}: MeetingStatement) {
+async function draftMinutes(tx: Tx, {row, minutes: earlier}: Proceedings, {guests, takenBy}: ProceedingsMeetingInput) {
   if (!earlier) await beginMinutes(tx, row.id)
   else if (!isActualEventTime(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row.id)
   const minutes = orNotFound(await minutesOfMeeting(tx.db, row.id))

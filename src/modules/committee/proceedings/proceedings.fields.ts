@@ -2,15 +2,15 @@
 import type {Translate} from '#core'
 import {pluckIds} from '#lib'
 import {field, type Input} from '#web'
-import {choices, optionalChoice, optionalText} from '#web/fields'
+import {multipleChoiceSchema, optionalChoice, optionalText} from '#web/fields'
 import {meetingFields} from '../meeting/meeting.fields.ts'
 import {clockTimeSchema, optionalClockTimeSchema} from '../meeting/meeting.ts'
-import {seatOptions} from '../meeting/meeting-reading.ts'
+import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
 import {alternativeDecisionField, voteCountFields, voteFields} from '../resolution/resolution.fields.ts'
-import {challengeRows} from './challenges.ts'
+import {buildChallengeBallotRows} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {attendanceKinds, itemOutcomes} from './proceedings.ts'
 
@@ -21,12 +21,21 @@ const hourWidget = (name: string) => ({kind: 'text', label: label(name), width: 
 /** Builds the field that selects who presided, from the voting members. */
 const presiderField = (members: readonly Seat[], name: string) =>
   field.custom(
-    {kind: 'select', label: label(name), blank: label(`${name}Usual`), optional: true, options: seatOptions(members)},
+    {
+      kind: 'select',
+      label: label(name),
+      blank: label(`${name}Usual`),
+      optional: true,
+      options: buildMemberSelectOptions(members),
+    },
     optionalChoice(pluckIds(members)),
   )
 
 const voterField = (members: readonly Seat[], name: string) =>
-  field.custom({kind: 'checkboxes', label: label(name), options: seatOptions(members)}, choices(pluckIds(members)))
+  field.custom(
+    {kind: 'checkboxes', label: label(name), options: buildMemberSelectOptions(members)},
+    multipleChoiceSchema(pluckIds(members)),
+  )
 
 const meetingPart = (members: readonly Seat[]) => ({
   opened: field.custom(hourWidget('opened'), clockTimeSchema),
@@ -114,7 +123,7 @@ const challengePart = (members: readonly Seat[]) => ({
       label: label('challenged'),
       blank: label('challengedNone'),
       optional: true,
-      options: seatOptions(members),
+      options: buildMemberSelectOptions(members),
     },
     optionalChoice(pluckIds(members)),
   ),
@@ -151,7 +160,7 @@ function buildFormRows({
       fieldsOf: (key) => awayPart(nameOf(key)),
     }),
     challenges: field.rows({
-      keys: editable.flatMap(({id}) => challengeRows({recusals}, id).map(({key}) => key)),
+      keys: editable.flatMap(({id}) => buildChallengeBallotRows({recusals}, id).map(({key}) => key)),
       fieldsOf: () => challengeFields,
     }),
   }
@@ -161,13 +170,13 @@ const reason = field.textarea(2000, {label: 'correction.reason', help: help('rea
 
 export const proceedingsFields = {
   ...buildFormRows({seats: [], editable: [], isSecretary: false, recusals: []}),
-  reason: field.omissible(reason),
+  reason: field.asRemovableField(reason),
 }
 
 export type ProceedingsInput = Input<typeof proceedingsFields>
-export type MeetingStatement = ProceedingsInput['meeting'][number]
-export type MemberStatement = ProceedingsInput['members'][number]
-export type ItemStatement = ProceedingsInput['items'][number]
+export type ProceedingsMeetingInput = ProceedingsInput['meeting'][number]
+export type ProceedingsAttendanceInput = ProceedingsInput['members'][number]
+export type ProceedingsItemInput = ProceedingsInput['items'][number]
 
 /**
  * Builds the fields of the proceedings form for one meeting. A reason for the correction is required once the minutes

@@ -4,9 +4,9 @@ import type {Problem} from '#lib'
 import {callout, type FormModel, field} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
-import {decidesPenalty} from '../resolution/penalty.ts'
+import {isDisciplinaryPenaltyItem} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {challengeFieldNames, challengeRows} from './challenges.ts'
+import {buildChallengeBallotRows, challengeFieldNames} from './challenges.ts'
 import {itemAbsenceKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
@@ -52,7 +52,9 @@ function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaIte
     ...(['casting', 'instead', 'order', 'presider'] as const),
   ])
   const away = seats.flatMap(({id}) => pickRowFields(form, itemAbsenceKey(item.id, id), ['away']).away ?? [])
-  const challenges = challengeRows(proceedings, item.id).map(({key}) => pickRowFields(form, key, challengeFieldNames))
+  const challenges = buildChallengeBallotRows(proceedings, item.id).map(({key}) =>
+    pickRowFields(form, key, challengeFieldNames),
+  )
   const isDecided = resolutions.some(({itemId}) => itemId === item.id)
   const isRecorded = (text: FieldModel | null) =>
     text !== null && text.value.replaceAll('\r\n', '\n') === values[text.name]
@@ -62,7 +64,7 @@ function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaIte
     place: numbers.get(item.id) ?? '',
     title: item.title,
     href: agendaItemPath(item),
-    penalty: decidesPenalty(item) ? row.penalty : null,
+    penalty: isDisciplinaryPenaltyItem(item) ? row.penalty : null,
     corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,
     // The lists of recusal grounds need no search box, and one for each member at each item would slow the page.
     away: away.map((each) => ({...each, searchable: false})),

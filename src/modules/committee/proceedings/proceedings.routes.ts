@@ -3,15 +3,15 @@ import {type Ctx, field, formGroup, isSameValue, omitFromBaseline, type Routes, 
 import {meetingPath} from '../meeting/meeting.ts'
 import {meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
-import {itemChallengeFieldNames} from './challenges.ts'
+import {listChallengeBallotFieldNames} from './challenges.ts'
 import {deleteProceedingsDrafts, loadProceedingsDraft, saveProceedingsDraft} from './draft.store.ts'
-import {lockProceedings, recordProceedings, requireOpenProceedings} from './proceedings.actions.ts'
+import {assertProceedingsEditable, lockProceedings, recordProceedings} from './proceedings.actions.ts'
 import {buildProceedingsFields, proceedingsFields} from './proceedings.fields.ts'
 import {longTextFieldNames, proceedingsPage, proceedingsRowLabel} from './proceedings.page.ts'
 import {readProceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
-import {proceedingsQuestions} from './questions.ts'
-import {initialProceedingsValues, type ProceedingsFormValues, proceedingsVersion} from './recorded-values.ts'
+import {listProceedingsWarningsToConfirm} from './questions.ts'
+import {calculateProceedingsVersion, initialProceedingsValues, type ProceedingsFormValues} from './recorded-values.ts'
 import {validateProceedings} from './validation.ts'
 
 const path = proceedingsPath(':id')
@@ -29,7 +29,7 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
       ctx.state.body[name] ??= values[name] ?? ''
     // If an API client omits the fields for the ballots on members whose impartiality was challenged, the stored
     // ballots stay unchanged.
-    for (const name of proceedings.editable.flatMap(({id}) => itemChallengeFieldNames(proceedings, id)))
+    for (const name of proceedings.editable.flatMap(({id}) => listChallengeBallotFieldNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
   }
   return {
@@ -67,14 +67,14 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
   form('record', {
     path,
     wording: 'proceedings',
-    requireOpen: (proceedings) => requireOpenProceedings(proceedings, deps.clock.today()),
+    requireOpen: (proceedings) => assertProceedingsEditable(proceedings, deps.clock.today()),
     fields: proceedingsFields,
     adapt: buildProceedingsFields,
     values: ({values}) => values,
     suggest: ({draft}) => draft?.values,
     // An autosaved draft is submitted with the record version from when editing began. If someone has changed the
     // record since, the user then gets a conflict instead of silently overwriting that change.
-    version: (proceedings) => proceedings.draft?.version ?? proceedingsVersion(proceedings),
+    version: (proceedings) => proceedings.draft?.version ?? calculateProceedingsVersion(proceedings),
     lead: ({row}) => ({day: row.heldOn}),
     page: (proceedings, t) => ({
       rowLabelOf: (name) => proceedingsRowLabel(proceedings, name),
@@ -84,7 +84,7 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     async model(proceedings, {page, state}, ctx) {
       const whole = await page()
       const {values, draft} = proceedings
-      const isDraftOutdated = draft !== null && draft.version !== proceedingsVersion(proceedings)
+      const isDraftOutdated = draft !== null && draft.version !== calculateProceedingsVersion(proceedings)
       const unknown = isDraftOutdated ? Object.keys(draft.values) : []
       const baseline = whole.form.baseline && omitFromBaseline(whole.form.baseline, unknown)
       const shown = {form: {...whole.form, baseline}, problems: state.problems, values, hasDraft: draft !== null}
@@ -92,7 +92,11 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     },
     check: validateProceedings,
     questions: (proceedings, input, ctx) =>
-      proceedingsQuestions({db: deps.db, today: deps.clock.today(), t: translatorFor(ctx)}, proceedings, input),
+      listProceedingsWarningsToConfirm(
+        {db: deps.db, today: deps.clock.today(), t: translatorFor(ctx)},
+        proceedings,
+        input,
+      ),
     run: (tx, {row}, input, {version}) => recordProceedings(tx, deps, row.id, input, version),
     redirect: (hasFailed, {row, isSecretary}) =>
       hasFailed || !isSecretary ? meetingPath(row.id) : minutesPath(row.id),

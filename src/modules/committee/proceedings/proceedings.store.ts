@@ -6,7 +6,7 @@ import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {listMeetingReplies, type MeetingRow} from '../meeting/meeting.store.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {listBallotsOfResolutions, minutesOfMeeting, minutesToConfirm} from '../minutes/minutes.store.ts'
+import {listBallotsOfResolutions, listMinutesToConfirm, minutesOfMeeting} from '../minutes/minutes.store.ts'
 import {minutesSubject} from '../minutes/minutes.ts'
 
 export type Proceedings = Awaited<ReturnType<typeof readProceedings>>
@@ -16,7 +16,7 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
   const editable = sitting.items.filter(
     (item) => item.state !== 'withdrawn' && can(ability, 'edit', agendaItemSubject, item),
   )
-  const unconfirmed = await minutesToConfirm(db, ability, editable)
+  const unconfirmed = await listMinutesToConfirm(db, ability, editable)
   return {
     ...sitting,
     /** The items whose outcome the user may record. */

@@ -2,7 +2,7 @@
 // outcome of each item. The same form corrects a meeting that was recorded live.
 import type {Day} from '#thai'
 import {isMeetingFromPaper, meetingPath} from '../meeting/meeting.ts'
-import {isNotingResolution} from '../resolution/resolution-wording.ts'
+import {isAcknowledgementOnlyResolution} from '../resolution/resolution-wording.ts'
 import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
 import type {AgendaItemTable, MeetingTable, ResolutionTable} from '../tables.ts'
 
@@ -30,7 +30,7 @@ export function recordedOutcome(
   resolution: ResolutionTable | undefined,
   meeting: Pick<MeetingTable, 'state' | 'endedAt'>,
 ): ItemOutcome | null {
-  if (resolution && isNotingResolution(resolution)) return 'noted'
+  if (resolution && isAcknowledgementOnlyResolution(resolution)) return 'noted'
   if (resolution) return resolution.way === 'assent' ? 'resolved' : 'voted'
   if (item.state === 'noted') return 'noted'
   if (item.state === 'deferred' && item.openedAt !== null)

@@ -2,12 +2,12 @@
 // it happened, so it causes a warning and not an error.
 import type {Reader, Translate} from '#core'
 import type {Message} from '#lib'
-import {type Day, sameText} from '#thai'
+import {type Day, isSameNormalisedText} from '#thai'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {findInterestConflicts} from '../agenda/recusal-detection.ts'
-import {quorumValues} from '../meeting/now.page.ts'
-import {voteQuestions} from '../resolution/resolution.page.ts'
+import {pickQuorumCounts} from '../meeting/now.page.ts'
+import {listVoteWarningsToConfirm} from '../resolution/resolution.page.ts'
 import {listResolutionTasks} from '../resolution/resolution.store.ts'
 import type {ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
@@ -49,7 +49,8 @@ async function itemQuestions(source: Source, proceedings: Proceedings, stated: S
     questions.push(question('resolutionRemoved', {tasks: (await listResolutionTasks(source.db, resolution.id)).length}))
   if (outcome === 'withdrawn') questions.push(question('withdrawn'))
   if (!wasItemConsidered(outcome)) return questions
-  if (!quorum.holds && outcome !== 'unfinished') questions.push({key: 'room.quorumShort', values: quorumValues(quorum)})
+  if (!quorum.holds && outcome !== 'unfinished')
+    questions.push({key: 'room.quorumShort', values: pickQuorumCounts(quorum)})
   for (const {name} of await findConflictedParticipants(source, proceedings, stated))
     questions.push(question('interested', {name}))
   const dissents = proceedings.ballots.filter(
@@ -61,13 +62,22 @@ async function itemQuestions(source: Source, proceedings: Proceedings, stated: S
       questions.push(question('dissentRemoved', {name: nameOf(proceedings, memberId)}))
   }
   const isWordingKnown =
-    resolution && sameText(resolution.text, vote.text) && sameText(resolution.instead, vote.instead)
-  return hasResolution(outcome) && !isWordingKnown ? [...questions, ...voteQuestions(vote, participants)] : questions
+    resolution &&
+    isSameNormalisedText(resolution.text, vote.text) &&
+    isSameNormalisedText(resolution.instead, vote.instead)
+  return hasResolution(outcome) && !isWordingKnown
+    ? [...questions, ...listVoteWarningsToConfirm(vote, participants)]
+    : questions
 }
 
-export async function proceedingsQuestions(source: Source, proceedings: Proceedings, input: ProceedingsInput) {
+export async function listProceedingsWarningsToConfirm(
+  source: Source,
+  proceedings: Proceedings,
+  input: ProceedingsInput,
+) {
   const {meeting, quorum, hasFailed, items} = interpretProceedingsForm(proceedings, input)
-  const questions = meeting && !quorum.holds ? [question(hasFailed ? 'failed' : 'noQuorum', quorumValues(quorum))] : []
+  const questions =
+    meeting && !quorum.holds ? [question(hasFailed ? 'failed' : 'noQuorum', pickQuorumCounts(quorum))] : []
   for (const {key, attendance, arrived, left} of input.members) {
     const isPartial = attendance !== 'absent' && (arrived !== null || left !== null)
     const isAtEveryItem = items.every(

@@ -11,13 +11,13 @@ import {defaultResolutionText} from '../resolution/resolution.page.ts'
 import {
   attendanceDuringItem,
   findPastItemPresider,
-  inDiscussionOrder,
+  findPresiderAtMeetingStart,
   listParticipants,
-  openingPresider,
+  sortByDiscussionOrder,
   summarizeMemberAttendance,
 } from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {challengeRows} from './challenges.ts'
+import {buildChallengeBallotRows} from './challenges.ts'
 import type {ProceedingsDraft} from './draft.store.ts'
 import {itemAbsenceKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
@@ -49,7 +49,7 @@ const chosenPresiderId = (seat: Seat | null) =>
 const meetingPresiderId = (proceedings: Proceedings) =>
   proceedings.items.some(({absentees}) => absentees)
     ? proceedings.row.presiderId
-    : chosenPresiderId(openingPresider(proceedings))
+    : chosenPresiderId(findPresiderAtMeetingStart(proceedings))
 
 /**
  * Returns the form values of the meeting itself. A time that was recorded on a day other than the meeting's is left
@@ -97,12 +97,12 @@ function memberValues(proceedings: Proceedings, {id}: Seat): ProceedingsFormValu
  * Numbers the items in the order in which they were discussed. An item that was not discussed keeps its position on the
  * agenda.
  */
-export function discussionOrderNumbers({row, items}: Pick<Proceedings, 'row' | 'items'>): Map<string, number> {
+export function numberItemsByDiscussionOrder({row, items}: Pick<Proceedings, 'row' | 'items'>): Map<string, number> {
   const agenda = items.filter(({state}) => state !== 'withdrawn')
   const numbers = new Map(agenda.map(({id}, index) => [id, index + 1]))
   const takenPlaces = agenda.flatMap(({openedAt}, index) => (openedAt === null ? [] : [index + 1]))
   if (row.hours !== 'typed-later')
-    for (const [index, {id}] of inDiscussionOrder(agenda).entries()) numbers.set(id, takenPlaces[index] ?? 0)
+    for (const [index, {id}] of sortByDiscussionOrder(agenda).entries()) numbers.set(id, takenPlaces[index] ?? 0)
   for (const {id, orderTaken} of agenda) if (orderTaken) numbers.set(id, orderTaken)
   return numbers
 }
@@ -152,7 +152,7 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Proceeding
     instead: resolution?.instead,
     presider: presiderId === meetingPresiderId(proceedings) ? null : presiderId,
   })
-  const challenges = challengeRows(proceedings, item.id).map(({key, recusal}) =>
+  const challenges = buildChallengeBallotRows(proceedings, item.id).map(({key, recusal}) =>
     rowValues(key, {
       challenged: recusal?.memberId,
       challengeGround: recusal?.ground,
@@ -164,7 +164,7 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Proceeding
 
 /** Returns the form values for what is already recorded about the meeting and the given items. */
 function recordedValues(proceedings: Proceedings, items: readonly AgendaItemTable[]): ProceedingsFormValues {
-  const order = discussionOrderNumbers(proceedings)
+  const order = numberItemsByDiscussionOrder(proceedings)
   return Object.assign(
     meetingValues(proceedings),
     ...proceedings.seats.map((seat) => memberValues(proceedings, seat)),
@@ -193,13 +193,13 @@ export function initialProceedingsValues(proceedings: Proceedings, typistName: s
  * so the number is derived from all the recorded values. Agenda items with nothing recorded are ignored, so that adding
  * an item does not invalidate a user's draft.
  */
-export function proceedingsVersion(proceedings: Proceedings): number {
+export function calculateProceedingsVersion(proceedings: Proceedings): number {
   const {editable, recusals} = proceedings
   const begun = editable.filter(
     ({id, state, discussion}) =>
       state !== 'waiting' || discussion !== null || recusals.some(({itemId}) => itemId === id),
   )
   const values = Object.entries(recordedValues(proceedings, begun)).filter(([name]) => !name.startsWith('order-'))
-  const order = pluckIds(inDiscussionOrder(editable))
+  const order = pluckIds(sortByDiscussionOrder(editable))
   return 1 + (hash('sha256', JSON.stringify([proceedings.row.state, values, order]), 'buffer').readUInt32BE() >>> 2)
 }

@@ -4,7 +4,7 @@ import {newId, pluckIds} from '#lib'
 import {bangkokDateTime, bangkokInstant} from '#thai'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
-import {isNotingResolution, notedWording} from '../resolution/resolution-wording.ts'
+import {isAcknowledgementOnlyResolution, meetingTookNoteText} from '../resolution/resolution-wording.ts'
 import {
   attendanceAt,
   attendanceDuringItem,
@@ -15,8 +15,13 @@ import {
   summarizeMemberAttendance,
 } from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable} from '../tables.ts'
-import {recordedChallenges} from './challenges.ts'
-import {type ItemStatement, itemAbsenceKey, type MemberStatement, type ProceedingsInput} from './proceedings.fields.ts'
+import {listChallengesWhereMemberStayed} from './challenges.ts'
+import {
+  itemAbsenceKey,
+  type ProceedingsAttendanceInput,
+  type ProceedingsInput,
+  type ProceedingsItemInput,
+} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {wasItemConsidered} from './proceedings.ts'
 
@@ -33,7 +38,7 @@ function toTimestamp({row}: Proceedings, hour: string, recorded: string | null):
 
 function buildAttendanceRows(
   proceedings: Proceedings,
-  member: MemberStatement,
+  member: ProceedingsAttendanceInput,
   {openedAt, endedAt}: Hours,
 ): AttendanceTable[] {
   const {row, stays} = proceedings
@@ -96,10 +101,10 @@ export function interpretProceedingsForm(proceedings: Proceedings, input: Procee
  * An agenda item that the meeting merely took note of has a placeholder resolution if tasks were assigned, because
  * every task belongs to a resolution. This keeps that resolution when the form still gives the outcome as 'noted'.
  */
-function preserveNotingResolution({resolutions}: Proceedings, statement: ItemStatement): ItemStatement {
-  const hasNoting = resolutions.some((each) => each.itemId === statement.key && isNotingResolution(each))
+function preserveNotingResolution({resolutions}: Proceedings, statement: ProceedingsItemInput): ProceedingsItemInput {
+  const hasNoting = resolutions.some((each) => each.itemId === statement.key && isAcknowledgementOnlyResolution(each))
   return hasNoting && statement.outcome === 'noted'
-    ? {...statement, outcome: 'resolved', text: notedWording}
+    ? {...statement, outcome: 'resolved', text: meetingTookNoteText}
     : statement
 }
 
@@ -111,7 +116,7 @@ function interpretItem(
   proceedings: Proceedings,
   setting: MeetingContext,
   item: AgendaItemTable,
-  statement: ItemStatement,
+  statement: ProceedingsItemInput,
 ) {
   const {room} = setting
   const members = room.seats.filter(({counts}) => counts)
@@ -141,7 +146,7 @@ function interpretItem(
       seat: members.find(({id}) => id === row.challenged),
       unchallenged: members.length - recused.length - 1,
       /** The stored ballot, if this row repeats it unchanged. */
-      recorded: recordedChallenges(proceedings, item.id).find(
+      recorded: listChallengesWhereMemberStayed(proceedings, item.id).find(
         ({memberId, ground, keepVotesFor}) =>
           memberId === row.challenged && ground === row.challengeGround && keepVotesFor === row.keepVotesFor,
       ),
@@ -165,7 +170,7 @@ function interpretItem(
  * Converts an item's fields to the input of the live voting form. In a roll-call vote, members who are not ticked count
  * as in favour.
  */
-function toVoteInput(statement: ItemStatement, participantIds: readonly string[]): VoteInput {
+function toVoteInput(statement: ProceedingsItemInput, participantIds: readonly string[]): VoteInput {
   const {outcome, opponents, abstainers, text, penalty} = statement
   const way = outcome === 'voted' ? (statement.way ?? 'show') : 'assent'
   const choiceOf = (id: string) => (opponents.includes(id) ? 'against' : abstainers.includes(id) ? 'abstain' : 'for')

@@ -1,13 +1,13 @@
 // Validates the proceedings form of a meeting for contradictions.
 import {type Problem, pluckIds, Refusal} from '#lib'
 import {field} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {validateMeetingPlace} from '../meeting/meeting.actions.ts'
-import {staysAfterChallenge} from '../meeting/procedure.ts'
+import {mayChallengedMemberStay} from '../meeting/procedure.ts'
 import {buildVoteDecision} from '../resolution/decision.ts'
 import {attendanceAt, findPresider, listParticipants} from '../room/sitting.ts'
-import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
+import type {ProceedingsAttendanceInput, ProceedingsInput, ProceedingsMeetingInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, wasItemConsidered} from './proceedings.ts'
 import {interpretProceedingsForm, type SubmittedItem, type SubmittedMeeting} from './stated-meeting.ts'
@@ -24,16 +24,20 @@ export function toItemFieldProblems(itemId: string, error: unknown): Problem[] {
   return problems.map((problem) => ({...problem, field: field.rowField(problem.field, itemId)}))
 }
 
-function validateTimesAndPlace({opened, ended, place, electronic}: Partial<MeetingStatement>): Problem[] {
+function validateTimesAndPlace({opened, ended, place, electronic}: Partial<ProceedingsMeetingInput>): Problem[] {
   return [
-    ...(opened && ended && ended <= opened ? [problemAt('ended', 'correction.problem.endsBefore')] : []),
+    ...(opened && ended && ended <= opened ? [buildFieldError('ended', 'correction.problem.endsBefore')] : []),
     ...(place === undefined ? [] : validateMeetingPlace({place, electronic: electronic ?? false})),
   ]
 }
 
-function validateAttendance(member: MemberStatement, {ended, electronic}: Partial<MeetingStatement>): Problem[] {
+function validateAttendance(
+  member: ProceedingsAttendanceInput,
+  {ended, electronic}: Partial<ProceedingsMeetingInput>,
+): Problem[] {
   const {key, attendance, arrived, left} = member
-  const at = (name: string, problem: string) => problemAt(field.rowField(name, key), `proceedings.problem.${problem}`)
+  const at = (name: string, problem: string) =>
+    buildFieldError(field.rowField(name, key), `proceedings.problem.${problem}`)
   if (attendance === 'absent') return []
   return [
     ...(attendance === 'online' && !electronic ? [at('attendance', 'notElectronic')] : []),
@@ -46,11 +50,11 @@ function validateAttendance(member: MemberStatement, {ended, electronic}: Partia
 function validatePresider({meeting, room, hours, hasFailed}: SubmittedMeeting): Problem[] {
   if (!meeting || hasFailed) return []
   if (meeting.presider && !room.stays.some(({memberId}) => memberId === meeting.presider))
-    return [problemAt('presider', 'proceedings.problem.presiderAbsent')]
+    return [buildFieldError('presider', 'proceedings.problem.presiderAbsent')]
   const presider = findPresider(listParticipants(attendanceAt(room, hours.openedAt), []), {
     presiderId: meeting.presider,
   })
-  return presider ? [] : [problemAt('presider', 'proceedings.problem.noPresider')]
+  return presider ? [] : [buildFieldError('presider', 'proceedings.problem.noPresider')]
 }
 
 function validateVoters({item, statement, participants, vote}: SubmittedItem, proceedings: Proceedings): Problem[] {
@@ -58,7 +62,7 @@ function validateVoters({item, statement, participants, vote}: SubmittedItem, pr
   const {opponents, abstainers} = statement
   const nameOf = (id: string) => proceedings.seats.find((seat) => seat.id === id)?.name ?? ''
   const at = (name: string, key: string, id: string) =>
-    problemAt(field.rowField(name, item.id), key, {name: nameOf(id)})
+    buildFieldError(field.rowField(name, item.id), key, {name: nameOf(id)})
   const strangers = (name: string, ids: readonly string[]) =>
     ids.filter((id) => !pluckIds(participants).includes(id)).map((id) => at(name, 'resolution.problem.tookNoPart', id))
   return [
@@ -76,7 +80,9 @@ function validateVoters({item, statement, participants, vote}: SubmittedItem, pr
  */
 function validateChallenges({item, challenges, participants}: SubmittedItem, {recusals}: Proceedings): Problem[] {
   return challenges.flatMap(({key, seat, challengeGround, keepVotesFor: votes, unchallenged, recorded}, index) => {
-    const at = (name: string, message: string, values = {}) => [problemAt(field.rowField(name, key), message, values)]
+    const at = (name: string, message: string, values = {}) => [
+      buildFieldError(field.rowField(name, key), message, values),
+    ]
     if (seat && challenges.slice(0, index).some(({challenged}) => challenged === seat.id))
       return at('challenged', 'proceedings.problem.challengedTwice')
     if (recorded) return []
@@ -92,7 +98,7 @@ function validateChallenges({item, challenges, participants}: SubmittedItem, {re
       return at('challenged', 'room.problem.concernsHim', {name: seat.name})
     const present = participants.length - 1
     if (votes > present) return at('keepVotesFor', 'room.problem.moreVotesThanMembers', {votes, present})
-    if (staysAfterChallenge(votes, unchallenged)) return []
+    if (mayChallengedMemberStay(votes, unchallenged)) return []
     return at('keepVotesFor', 'proceedings.problem.ballotLost', {unchallenged})
   })
 }
@@ -103,7 +109,7 @@ function validateChallenges({item, challenges, participants}: SubmittedItem, {re
  */
 function validateItem(stated: SubmittedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
   const {item, statement, participants, presider, vote} = stated
-  const at = (name: string, key: string) => problemAt(field.rowField(name, item.id), key)
+  const at = (name: string, key: string) => buildFieldError(field.rowField(name, item.id), key)
   if (!wasItemConsidered(statement.outcome))
     return statement.discussion === null ? [] : [at('outcome', 'proceedings.problem.wasDiscussed')]
   if (participants.length === 0) return [at('outcome', 'proceedings.problem.nobodyTookPart')]

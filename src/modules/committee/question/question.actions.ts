@@ -3,10 +3,10 @@ import {conflict, forbidden} from '#lib'
 import type {Day} from '#thai'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {
+  findMembersUserMayActFor,
   type ItemOnAgenda,
   isItemOpenToMembers,
-  lockMeetingForItemReader,
-  resolveActingOnItem,
+  lockMeetingAndLoadVisibleItem,
 } from '../agenda/item-members.ts'
 import {resolveActingMember} from '../committee/acting-member.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
@@ -44,8 +44,8 @@ type NewQuestion = {text: string; memberId: string | null; askedOn: Day | null}
  * @throws Refusal not-found, forbidden; conflict: the item no longer accepts questions; invalid at `memberId`
  */
 export async function askQuestion(tx: Tx, on: Item, {text, memberId, askedOn}: NewQuestion): Promise<string> {
-  const {row, item} = await lockMeetingForItemReader(tx, on)
-  const acting = await resolveActingOnItem(tx.db, tx, {row, item})
+  const {row, item} = await lockMeetingAndLoadVisibleItem(tx, on)
+  const acting = await findMembersUserMayActFor(tx.db, tx, {row, item})
   const {name, accountId} = resolveActingMember(acting, memberId)
   if (!itemAcceptsQuestions({row, item}, acting?.isSecretary ?? false)) throw conflict('itemQuestion.problem.closed')
   const question = {itemId: item.id, memberName: name, accountId, askedOn: askedOn ?? tx.today, text}
@@ -59,7 +59,7 @@ type Answer = {answer: string | null; answeredOn: Day; version: number}
  * unread for the member.
  */
 export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answeredOn, version}: Answer) {
-  const {item} = await lockMeetingForItemReader(tx, on)
+  const {item} = await lockMeetingAndLoadVisibleItem(tx, on)
   tx.require('edit', agendaItemSubject, item)
   const question = await itemQuestions.locked(tx, id, version, {itemId: item.id})
   const changes = {
@@ -77,7 +77,7 @@ export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answ
  * @throws Refusal forbidden; conflict: the answer was corrected meanwhile
  */
 export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: number): Promise<void> {
-  const {item} = await lockMeetingForItemReader(tx, on)
+  const {item} = await lockMeetingAndLoadVisibleItem(tx, on)
   const question = await itemQuestions.locked(tx, id, null, {itemId: item.id})
   if (!isOwnQuestion(question, tx)) throw forbidden()
   if (question.seenAt !== null) return
@@ -96,7 +96,7 @@ export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: n
  * @throws Refusal not-found, forbidden; conflict: the question has been answered
  */
 export async function withdrawQuestion(tx: Tx, on: Item, id: string): Promise<void> {
-  const {item} = await lockMeetingForItemReader(tx, on)
+  const {item} = await lockMeetingAndLoadVisibleItem(tx, on)
   const question = await itemQuestions.locked(tx, id, null, {itemId: item.id})
   if (!canWithdrawQuestion(question, item, tx))
     throw isOwnQuestion(question, tx) ? conflict('itemQuestion.problem.answered') : forbidden()

@@ -6,7 +6,7 @@ import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {isItemOpenToMembers, listUnrecusedMembers} from '../agenda/item-members.ts'
 import {interestDeclarationPath} from '../agenda/recusal.ts'
 import {findActingMembers} from '../committee/acting-member.ts'
-import {instantButton} from '../meeting/instant-button.ts'
+import {buildOneClickButton} from '../meeting/instant-button.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {canWithdrawQuestion, isOwnQuestion, itemAcceptsQuestions} from './question.actions.ts'
 import {listItemQuestions} from './question.store.ts'
@@ -51,7 +51,7 @@ export const questionPanels: PanelLoader = async ({db}, caller, {subject, id}, l
           ? {href: `${own}/answer`, label: t(answer === null ? 'itemQuestion.reply' : 'itemQuestion.correct')}
           : null,
         acknowledge: isUnread
-          ? instantButton({action: `${own}/acknowledgement`, label: t('memberActs.acknowledge'), hidden}, t)
+          ? buildOneClickButton({action: `${own}/acknowledgement`, label: t('memberActs.acknowledge'), hidden}, t)
           : null,
         withdraw: canWithdrawQuestion(question, item, caller) ? confirmButton(withdrawal, t) : null,
       }

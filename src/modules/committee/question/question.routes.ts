@@ -2,12 +2,12 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {field, formGroup, type Routes} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
-import {resolveActingOnItem} from '../agenda/item-members.ts'
+import {findMembersUserMayActFor} from '../agenda/item-members.ts'
 import {loadEditableAgendaItem, loadRequestedAgendaItem} from '../agenda/item-reading.ts'
 import {
-  actingMemberChoice,
-  actingMemberField,
-  paperDayField,
+  buildOnBehalfOfMemberField,
+  onBehalfOfMemberField,
+  paperSubmissionDateField,
   requireActingMembers,
   validateDateNotInFuture,
 } from '../committee/acting-member.ts'
@@ -38,13 +38,16 @@ export function questionRoutes(router: Routes, deps: Deps): void {
     path: questionsRoute,
     async load(ctx) {
       const of = await loadRequestedAgendaItem(ctx, deps)
-      return {...of, acting: requireActingMembers(await resolveActingOnItem(deps.db, ctx.state.caller, of))}
+      return {...of, acting: requireActingMembers(await findMembersUserMayActFor(deps.db, ctx.state.caller, of))}
     },
     requireOpen(of) {
       if (!itemAcceptsQuestions(of, of.acting.isSecretary)) throw conflict('itemQuestion.problem.closed')
     },
-    fields: {memberId: actingMemberField, askedOn: paperDayField, text: field.textarea(4000)},
-    adapt: ({acting}) => ({memberId: actingMemberChoice(acting), askedOn: acting.isSecretary ? paperDayField : null}),
+    fields: {memberId: onBehalfOfMemberField, askedOn: paperSubmissionDateField, text: field.textarea(4000)},
+    adapt: ({acting}) => ({
+      memberId: buildOnBehalfOfMemberField(acting),
+      askedOn: acting.isSecretary ? paperSubmissionDateField : null,
+    }),
     suggest: () => ({askedOn: deps.clock.today()}),
     check: ({askedOn}) => validateDateNotInFuture('askedOn', askedOn, deps.clock.today()),
     lead: ({item}) => ({title: item.title}),

@@ -39,7 +39,7 @@ function buildQuestionTask(
  * Lists the tasks about questions: the secretary must answer by the meeting's date, and a member gets a link to each
  * unread answer.
  */
-export const questionTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
+export const loadAgendaQuestionTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
   const [open, answered] = await Promise.all([
     canSome(ability, 'edit', agendaItemSubject) ? questionsToAnswer(db, ability) : [],
     canSome(ability, 'answer', meetingSubject) ? listUnreadAnswers(db, ability, accountId) : [],

@@ -6,7 +6,7 @@ import {citeResolution, findDraftOrderForResolution} from '#modules/personnel'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
-import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {type CitableResolution, citableResolutions} from './citation.store.ts'
 import {citationPath} from './register.ts'
 
@@ -14,7 +14,7 @@ type CitedResolution = {committeeName: string; number: number; year: number; res
 
 /** Formats the citation of a resolution as official documents write it. */
 const formatCitation = ({committeeName, number, year, resolvedOn}: CitedResolution): string =>
-  `มติ${spaceBeforeAbbreviation(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
+  `มติ${prependSpaceIfAbbreviated(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
 
 type CitationPageData = {
   order: {id: string; resolutionId: string | null}

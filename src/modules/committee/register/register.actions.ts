@@ -1,13 +1,13 @@
 import {assertUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {findAccountActor} from '#services/accounts'
-import {markFromPaper, type PaperAct, paperFields, removeScans, withdrawPaperEntries} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler, paperFields, removeScans, withdrawPaperEntries} from '#services/from-paper'
 import type {ResponsibilityHolder} from '#services/handover'
 import {field, type Input, type VersionedInput} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners, listTaskOwnerRows, removeAnswerFiles} from '../assignment/assignment.actions.ts'
-import {answerFileFields, sharedTaskFields} from '../assignment/assignment.fields.ts'
-import {hasLinkedOwner, resolutionTaskSubject} from '../assignment/assignment.ts'
+import {answerFileFields, multiOwnerTaskFields} from '../assignment/assignment.fields.ts'
+import {isOwnerKnownUnitOrOfficial, resolutionTaskSubject} from '../assignment/assignment.ts'
 import {isSameOwner} from '../assignment/owner.ts'
 import {resolveTaskOwners} from '../resolution/resolution.actions.ts'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
@@ -15,7 +15,7 @@ import {listResolutionTasks, resolutions, resolutionTasks} from '../resolution/r
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {listItemsBarredToOwner} from '../ties.store.ts'
+import {listItemsHiddenFromTaskOwner} from '../ties.store.ts'
 import {findVisibleResolutionTask} from './register.store.ts'
 
 export const taskCompletionFields = {
@@ -28,7 +28,7 @@ type TaskCompletionInput = VersionedInput<typeof taskCompletionFields>
 
 export const taskCorrectionFields = {
   ...resolutionTaskFields,
-  reopen: field.omissible(field.checkbox()),
+  reopen: field.asRemovableField(field.checkbox()),
   wrongScans: answerFileFields.wrongScans,
   remove: field.checkbox(),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
@@ -36,7 +36,7 @@ export const taskCorrectionFields = {
 type TaskCorrection = Input<typeof taskCorrectionFields>
 
 export const sharedTaskCorrectionFields = {
-  ...sharedTaskFields,
+  ...multiOwnerTaskFields,
   remove: field.checkbox({label: 'resolutions.sharedCorrection.remove'}),
   reason: taskCorrectionFields.reason,
 }
@@ -75,7 +75,7 @@ export async function completeResolutionTask(
  * Handles a report on a resolution's task that arrived as a paper letter and was entered later. It has no withdrawal of
  * its own: the user removes such a report by correcting the task.
  */
-export const resolutionAnswerPaperAct: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
+export const resolutionAnswerOnPaperHandler: OnPaperHandler = {label: 'resolutions.answer', subject: resolutionSubject}
 
 const withdrawPaperAnswer = (tx: Tx, {id, resolutionId}: ResolutionTaskTable, reason: string) =>
   withdrawPaperEntries(tx, {subject: resolutionSubject, id: resolutionId, partId: id}, reason)
@@ -133,12 +133,12 @@ export const taskCorrection = resolutionTasks.correction({
     if (owners.length > 1 && !isSameOwner(owner, row) && row.outcome !== null && !reopen)
       throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     const unanswered = reopen ? {doneOn: null, outcome: null, ...noOwnerAnswer} : {}
-    const {groupName} = staysInGroup && hasLinkedOwner(row) ? row : owner
+    const {groupName} = staysInGroup && isOwnerKnownUnitOrOfficial(row) ? row : owner
     await resolutionTasks.change(tx, row, {what, dueOn, ...owner, groupName, ...unanswered}, 'task-corrected', {reason})
     await assignTaskToOwners(tx, task, owners)
     await redraftResolutionLetters(tx, before)
     await removeScans(tx, resolutionTaskSubject, row.id, input)
-    return !owners.every(hasLinkedOwner) && (reopen === true || row.doneOn === null)
+    return !owners.every(isOwnerKnownUnitOrOfficial) && (reopen === true || row.doneOn === null)
   },
 })
 
@@ -166,7 +166,7 @@ export const sharedTaskCorrection = resolutionTasks.correction({
     }
     await assignTaskToOwners(tx, {...task, what, dueOn}, owners)
     await redraftResolutionLetters(tx, before)
-    return !owners.every(hasLinkedOwner)
+    return !owners.every(isOwnerKnownUnitOrOfficial)
   },
 })
 
@@ -184,7 +184,7 @@ export async function reassignResolutionTask(
   if (row.doneOn !== null) throw conflict('resolutions.problem.changedMeanwhile')
   const actor = to.accountId ? await findAccountActor(tx.db, to.accountId, tx.today) : null
   const isConcerned = actor
-    ? (await listItemsBarredToOwner(tx.db, actor)).includes(row.itemId)
+    ? (await listItemsHiddenFromTaskOwner(tx.db, actor)).includes(row.itemId)
     : (await listAgendaItemParties(tx.db, [row.itemId])).some(({officialId}) => officialId === to.officialId)
   if (isConcerned) throw conflict('resolutions.problem.concernsOwner')
   await resolutionTasks.change(tx, row, {who: to.name, ownerOfficialId: to.officialId}, 'task-corrected', {reason})

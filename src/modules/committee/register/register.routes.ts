@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {findDepartedOfficialIds} from '#modules/personnel'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {
   buildPager,
   type Ctx,
@@ -11,7 +11,7 @@ import {
   formGroup,
   getPageReader,
   idParam,
-  type PersonalReader,
+  type PageReaderWithActor,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -23,11 +23,11 @@ import {validateTaskOwners} from '../assignment/assignment.fields.ts'
 import {
   assignedTaskPath,
   groupResolutionTasks,
-  hasLinkedOwner,
+  isOwnerKnownUnitOrOfficial,
   listTaskOwnerNames,
   resolutionTaskSubject,
 } from '../assignment/assignment.ts'
-import {taskOwnerWidgets} from '../assignment/owner.ts'
+import {buildTaskOwnerWidgets} from '../assignment/owner.ts'
 import {listPermittedCommittees} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
@@ -40,12 +40,12 @@ import {
   taskCorrection,
   taskCorrectionFields,
 } from './register.actions.ts'
-import {resolutionsSheet, resolutionTasksSheet} from './register.sheet.ts'
+import {buildResolutionsSheet, buildResolutionTasksSheet} from './register.sheet.ts'
 import {
+  buildResolutionListSource,
+  buildResolutionTaskListSource,
   isResolutionTaskOverdue,
   resolutionOutcomeBadge,
-  resolutionsSource,
-  resolutionTasksSource,
 } from './register.source.ts'
 import {
   findVisibleResolutionTask,
@@ -74,7 +74,10 @@ type ResolutionsPageData = {
   committees: {id: string; name: string}[]
 }
 
-function resolutionsPage({rows, more, asked: params, committees}: ResolutionsPageData, {ability, t}: PersonalReader) {
+function resolutionsPage(
+  {rows, more, asked: params, committees}: ResolutionsPageData,
+  {ability, t}: PageReaderWithActor,
+) {
   const {q, committee, kind} = params
   const chosen = committees.find(({id}) => id === committee)
   const last = rows.at(-1)
@@ -129,7 +132,7 @@ function resolutionsPage({rows, more, asked: params, committees}: ResolutionsPag
   }
 }
 
-async function tasksPage({db}: Deps, rows: ResolutionTaskRow[], {ability, today, t}: PersonalReader) {
+async function tasksPage({db}: Deps, rows: ResolutionTaskRow[], {ability, today, t}: PageReaderWithActor) {
   const departed = await findDepartedOfficialIds(
     db,
     rows.flatMap((row) => row.ownerOfficialId ?? []),
@@ -137,7 +140,7 @@ async function tasksPage({db}: Deps, rows: ResolutionTaskRow[], {ability, today,
   )
   function itemOf(row: ResolutionTaskRow) {
     const canEdit = can(ability, 'edit', resolutionSubject, row)
-    const isOwned = hasLinkedOwner(row) && !departed.has(row.ownerOfficialId ?? '')
+    const isOwned = isOwnerKnownUnitOrOfficial(row) && !departed.has(row.ownerOfficialId ?? '')
     return {
       id: row.id,
       href: agendaItemPath({id: row.itemId, meetingId: row.meetingId}),
@@ -188,13 +191,13 @@ export function resolutionRegisterRoutes(router: Routes, deps: Deps): void {
     view: 'committee/register/index',
     page: (ctx) => loadResolutions(ctx, deps),
     sheet: (ctx) =>
-      resolutionsSheet(deps.db, requireResolutionReader(ctx, deps), readFilter(ctx).filter, parseQueryParams(ctx)),
+      buildResolutionsSheet(deps.db, requireResolutionReader(ctx, deps), readFilter(ctx).filter, parseQueryParams(ctx)),
   })
   listRoutes(router, deps, {
     path: resolutionTasksPath,
     view: 'committee/register/tasks',
     page: (ctx) => loadTasks(ctx, deps),
-    sheet: (ctx) => resolutionTasksSheet(deps.db, requireResolutionReader(ctx, deps), parseQueryParams(ctx)),
+    sheet: (ctx) => buildResolutionTasksSheet(deps.db, requireResolutionReader(ctx, deps), parseQueryParams(ctx)),
   })
   const form = formGroup(router, deps, {
     messages: 'resolutions',
@@ -217,7 +220,7 @@ export function resolutionRegisterRoutes(router: Routes, deps: Deps): void {
     page: ({who}, t) => ({lead: t('resolutions.correction.lead', {who})}),
     adapt: ({outcome}) => (outcome === null ? {reopen: null} : {}),
     widgets: async ({id, unitId}, t) => ({
-      who: (await taskOwnerWidgets(deps.db, unitId)).who,
+      who: (await buildTaskOwnerWidgets(deps.db, unitId)).who,
       wrongScans: buildScanOptions(await listFileViews(deps, resolutionTaskSubject, id, t)),
     }),
     flash: (lacksOwner) => (lacksOwner ? 'assignment.savedWithoutOwner' : 'resolutions.correction.said'),
@@ -227,7 +230,7 @@ export function resolutionRegisterRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, sharedTaskCorrection),
     fields: sharedTaskCorrectionFields,
     check: validateTaskOwners,
-    widgets: ({unitId}) => taskOwnerWidgets(deps.db, unitId),
+    widgets: ({unitId}) => buildTaskOwnerWidgets(deps.db, unitId),
     values: (task) => sharedTaskFormValues(deps, task),
     flash: (lacksOwner) => (lacksOwner ? 'assignment.savedWithoutOwner' : 'resolutions.correction.said'),
   })
@@ -239,7 +242,7 @@ export function resolutionRegisterRoutes(router: Routes, deps: Deps): void {
  */
 async function sharedTaskFormValues({db}: Deps, task: ResolutionTaskTable) {
   const rows = await listTaskOwnerRows(db, task)
-  const {options} = (await taskOwnerWidgets(db, task.unitId)).agencies
+  const {options} = (await buildTaskOwnerWidgets(db, task.unitId)).agencies
   const ticked = rows.filter((row) => row.groupName === null && options.some(({value}) => value === row.ownerUnitId))
   const who = listTaskOwnerNames(rows.filter((row) => !ticked.includes(row))).join(', ')
   return {...task, who, agencies: ticked.map(({ownerUnitId}) => ownerUnitId)}
@@ -271,7 +274,9 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
   const reader = requireResolutionReader(ctx, deps)
   const {params, filter} = readFilter(ctx)
   const [day, id] = params.after.split(' ')
-  const list = await arrangeList(ctx, resolutionsSource(deps.db, reader, filter), {pageSize: resolutionsPageSize})
+  const list = await applyListSortAndGrouping(ctx, buildResolutionListSource(deps.db, reader, filter), {
+    pageSize: resolutionsPageSize,
+  })
   const rows =
     list.rows ?? (await visibleResolutions(deps.db, reader.ability, {...filter, ...(day && id ? {day, id} : {})}))
   const committees = await listPermittedCommittees(deps.db, reader.ability, 'read')
@@ -287,7 +292,9 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
 
 async function loadTasks(ctx: Ctx, deps: Deps) {
   const reader = requireResolutionReader(ctx, deps)
-  const list = await arrangeList(ctx, await resolutionTasksSource(deps.db, reader), {pageSize: maxTaskRows})
+  const list = await applyListSortAndGrouping(ctx, await buildResolutionTaskListSource(deps.db, reader), {
+    pageSize: maxTaskRows,
+  })
   const rows = list.rows ?? (await listOpenResolutionTasks(deps.db, reader.ability, maxTaskRows))
   return list.complete(await tasksPage(deps, rows, reader))
 }

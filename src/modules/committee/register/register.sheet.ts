@@ -1,28 +1,28 @@
 // Exports the resolution register and the list of open tasks as workbooks, sorted and filtered like their pages.
 import type {Reader} from '#core'
-import {arrangeSheet, type Sheet} from '#services/lists'
+import {buildSortedOrGroupedExport, type Sheet} from '#services/lists'
 import type {PageReader} from '#web'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {
+  buildResolutionListSource,
+  buildResolutionTaskListSource,
   isResolutionTaskOverdue,
   resolutionOutcomeBadge,
-  resolutionsSource,
-  resolutionTasksSource,
 } from './register.source.ts'
 import type {ResolutionFilter} from './register.store.ts'
 
 type Query = Record<string, string>
 
-export function resolutionsSheet(
+export function buildResolutionsSheet(
   db: Reader,
   reader: PageReader,
   filter: ResolutionFilter & {text: string},
   query: Query,
 ): Promise<Sheet> {
   const {lang, t} = reader
-  const source = resolutionsSource(db, reader, filter)
-  return arrangeSheet(source, {query, lang}, async (arranged) => {
+  const source = buildResolutionListSource(db, reader, filter)
+  return buildSortedOrGroupedExport(source, {query, lang}, async (arranged) => {
     const rows = arranged ?? (await source.readAll([]))
     return {
       name: t('resolutions.title'),
@@ -57,10 +57,10 @@ export function resolutionsSheet(
 }
 
 /** Builds the workbook of open tasks. A task with several owners has one row for each owner. */
-export async function resolutionTasksSheet(db: Reader, reader: PageReader, query: Query): Promise<Sheet> {
+export async function buildResolutionTasksSheet(db: Reader, reader: PageReader, query: Query): Promise<Sheet> {
   const {lang, today, t} = reader
-  const source = await resolutionTasksSource(db, reader)
-  return arrangeSheet(source, {query, lang}, async (arranged) => {
+  const source = await buildResolutionTaskListSource(db, reader)
+  return buildSortedOrGroupedExport(source, {query, lang}, async (arranged) => {
     const rows = arranged ?? (await source.readAll([]))
     return {
       name: t('resolutions.tasks.title'),

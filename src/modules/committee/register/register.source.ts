@@ -19,7 +19,7 @@ export function resolutionOutcomeBadge({way, carried}: ResolutionRow, t: Transla
     : {tone: 'neutral', label: t('resolutions.lost')}
 }
 
-export const resolutionsSource = (
+export const buildResolutionListSource = (
   db: Reader,
   {ability, t}: PageReader,
   filter: ResolutionFilter & {text: string},
@@ -47,7 +47,7 @@ export const isResolutionTaskOverdue = ({dueOn}: ResolutionTaskRow, today: Day):
  * Defines the columns and rows of the list of open tasks. A task has one row for each owner, so it counts once for
  * every agency that has not finished.
  */
-export async function resolutionTasksSource(
+export async function buildResolutionTaskListSource(
   db: Reader,
   {ability, today, t}: PageReader,
 ): Promise<ListSource<ResolutionTaskRow>> {

@@ -8,7 +8,7 @@ import {
   type SqlCondition,
   visible,
 } from '#core'
-import {isOutOfService} from '#modules/personnel'
+import {outOfServiceCondition} from '#modules/personnel'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {findCandidateResolutionDates} from './search.store.ts'
 
@@ -141,7 +141,7 @@ const selectOverdueTasks = (db: Reader, {rows, today}: OverdueQuery) =>
     .where(rows)
     .where('resolutionTask.doneOn', 'is', null)
     .where((is) =>
-      is('resolutionTask.dueOn', '<', today).or(isOutOfService(is.ref('resolutionTask.ownerOfficialId'), today)),
+      is('resolutionTask.dueOn', '<', today).or(outOfServiceCondition(is.ref('resolutionTask.ownerOfficialId'), today)),
     )
 
 const overdueCount = cachedQuery((db: Reader, query: OverdueQuery) =>

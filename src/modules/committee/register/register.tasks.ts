@@ -1,5 +1,5 @@
 import {literalMessage} from '#services/briefing'
-import {countTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
 import {countOverdueResolutionTasks, listOverdueResolutionTasks} from './register.store.ts'
 import {resolutionTaskPath, resolutionTasksPath} from './register.ts'
 
@@ -17,5 +17,9 @@ export const overdueResolutionTasks: ReadTasks = async ({db, clock}, {ability}) 
       return {about, form: `${resolutionTaskPath(row.id)}/correction`, dueOn: null}
     }),
   )
-  return countTask('resolutions.tasks.tile', count, resolutionTasksPath, {dueOn, hasCalendarEntry: true, ...named})
+  return buildSummaryTask('resolutions.tasks.tile', count, resolutionTasksPath, {
+    dueOn,
+    hasCalendarEntry: true,
+    ...named,
+  })
 }

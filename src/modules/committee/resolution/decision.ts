@@ -1,7 +1,7 @@
 // Validates a vote and the wording of its resolution.
 import {invalid, type Problem} from '#lib'
 import type {AgendaItemTable} from '../tables.ts'
-import {decidesPenalty, insertPenaltyInText, validatePenaltyChoice} from './penalty.ts'
+import {insertPenaltyInText, isDisciplinaryPenaltyItem, validatePenaltyChoice} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
 import {type ResolutionWording, validateResolutionWording} from './resolution-wording.ts'
 import {tallyVote, toVotesByMember, type Vote, type VoteTally} from './vote.ts'
@@ -18,7 +18,7 @@ export function buildVoteDecision(item: AgendaItemTable, input: VoteInput, prese
   const wrong = 'problems' in counted ? counted.problems : []
   const problems: Problem[] = wrong.map(({field, key, values = {}}) => ({field, message: {key, values}}))
   const carried = 'tally' in counted && !counted.tally.carried ? 0 : 1
-  const hasPenalty = carried === 1 && decidesPenalty(item)
+  const hasPenalty = carried === 1 && isDisciplinaryPenaltyItem(item)
   if (input.text === null) problems.push({field: 'text', message: {key: 'form.required', values: {}}})
   else if (hasPenalty) problems.push(...validatePenaltyChoice(input.text, input.penalty))
   if ('problems' in counted || input.text === null || problems.length > 0) throw invalid(problems)

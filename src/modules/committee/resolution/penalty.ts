@@ -11,7 +11,7 @@ export const penaltyChoices = [...penalties, noPenalty] as const
 export type PenaltyChoice = (typeof penaltyChoices)[number]
 
 /** Whether the agenda item comes from a serious disciplinary case, whose penalty order will follow the resolution. */
-export const decidesPenalty = ({kind, sourceId}: Pick<AgendaItemTable, 'kind' | 'sourceId'>): boolean =>
+export const isDisciplinaryPenaltyItem = ({kind, sourceId}: Pick<AgendaItemTable, 'kind' | 'sourceId'>): boolean =>
   kind === 'serious-discipline' && sourceId !== null
 
 const penaltyLinePrefix = 'โทษตามมติ:'

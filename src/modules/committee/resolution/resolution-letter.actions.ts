@@ -3,14 +3,14 @@ import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} f
 import {conflict, notFound, orNotFound} from '#lib'
 import {listRecordDeliveries} from '#services/dispatch'
 import {archiveIssuedDocument, attachSignedOriginal, originalFields} from '#services/documents'
-import {type Day, sameText} from '#thai'
+import {type Day, isSameNormalisedText} from '#thai'
 import {field, type Input} from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {buildLetterRequestText, filterTasksByOwner, resolutionLetterTemplate} from './resolution-letter.page.ts'
+import {buildTaskRequestParagraphs, filterTasksByOwner, resolutionLetterTemplate} from './resolution-letter.page.ts'
 import {
   findResolutionForLetter,
   listResolutionLetters,
@@ -38,12 +38,12 @@ export const validateResolutionLetter = (
   today: Day,
 ) => [
   ...(letter === null && (sentOn || scan || signerChanges)
-    ? [problemAt('letter', 'resolutionLetter.problem.noNumber')]
+    ? [buildFieldError('letter', 'resolutionLetter.problem.noNumber')]
     : []),
-  ...(letter && sentOn === null ? [problemAt('sentOn', 'resolutionLetter.problem.noDay')] : []),
-  ...(sentOn && sentOn > today ? [problemAt('sentOn', 'resolutionLetter.problem.notYet')] : []),
+  ...(letter && sentOn === null ? [buildFieldError('sentOn', 'resolutionLetter.problem.noDay')] : []),
+  ...(sentOn && sentOn > today ? [buildFieldError('sentOn', 'resolutionLetter.problem.notYet')] : []),
   ...(sentOn && sentOn < resolvedOn
-    ? [problemAt('sentOn', 'resolutionLetter.problem.beforeIt', {day: resolvedOn})]
+    ? [buildFieldError('sentOn', 'resolutionLetter.problem.beforeIt', {day: resolvedOn})]
     : []),
 ]
 
@@ -86,7 +86,7 @@ export async function changeResolutionLetter(
   if (!row) throw notFound()
   assertUnchanged(row, version)
   await resolutionLetters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
-  const isSamePaper = row.sentOn !== null && sameText(row.text, input.text)
+  const isSamePaper = row.sentOn !== null && isSameNormalisedText(row.text, input.text)
   await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, reason, scan, signerChanges, isSamePaper})
 }
 
@@ -117,9 +117,9 @@ export async function redraftResolutionLetters(tx: Tx, before: readonly Resoluti
     const letter = await resolutionLetters.locked(tx, id, null)
     const {concerned, sentOn} = letter
     if (sentOn || !concerned || filterTasksByOwner(tasks, concerned).length === 0) continue
-    const old = buildLetterRequestText(before, concerned, tx.today)
-    const text = buildLetterRequestText(tasks, concerned, tx.today)
-    if (text !== old && sameText(requestsIn(letter.text), requestsIn(old)))
+    const old = buildTaskRequestParagraphs(before, concerned, tx.today)
+    const text = buildTaskRequestParagraphs(tasks, concerned, tx.today)
+    if (text !== old && isSameNormalisedText(requestsIn(letter.text), requestsIn(old)))
       await resolutionLetters.change(tx, letter, {text}, 'letter-changed', {unitId})
   }
 }

@@ -30,7 +30,7 @@ async function headsOfGroup(deps: Deps, resolutionId: string, name: string) {
   return [...new Map(heads.map((head) => [head.accountId ?? head.name, head])).values()]
 }
 
-export const resolutionMail: DispatchSource = {
+export const resolutionEmailSource: DispatchSource = {
   async papers(deps, {ability}, id) {
     const {db} = deps
     const resolution = await findResolutionForLetter(db, ability, id)

@@ -4,23 +4,23 @@ import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {findOfficeHolderName, formatOfficePosition, linesToBlocks, loadOfficeNames} from '#services/approvals'
 import {
+  buildBodyFromStandardWording,
   type DocumentBody,
   type DocumentTemplate,
   loadLastEditionModel,
-  shippedBody,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {formatDay} from '#thai'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
-import {groupAddressees} from '../assignment/owner.ts'
+import {letterAddresseeByUnitGroup} from '../assignment/owner.ts'
 import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
-import {formatSecretariatName, spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {listResolutionTasks, resolutions} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {letterWithResolution, type ResolutionForLetter, wasTaskCorrectedSince} from './resolution-letter.store.ts'
+import {findLetterWithResolution, type ResolutionForLetter, wasTaskCorrectedSince} from './resolution-letter.store.ts'
 import {resolutionLetterPath} from './resolution-letter.ts'
 import {formatResolutionLines, formatVoteCount, hasVoteCount} from './resolution-wording.ts'
 import type {ResolutionLetterTable} from './tables.ts'
@@ -39,8 +39,8 @@ export const defaultResolutionLetter = (
   concerned: string,
   today: string,
 ) => ({
-  text: buildLetterRequestText(tasks, concerned, today),
-  signer: thai('resolutionLetter.signer', {committee: spaceBeforeAbbreviation(resolution.committeeName)}),
+  text: buildTaskRequestParagraphs(tasks, concerned, today),
+  signer: thai('resolutionLetter.signer', {committee: prependSpaceIfAbbreviated(resolution.committeeName)}),
 })
 
 export const filterTasksByOwner = (tasks: readonly ResolutionTaskTable[], concerned: string) =>
@@ -50,7 +50,7 @@ export const filterTasksByOwner = (tasks: readonly ResolutionTaskTable[], concer
  * Builds the default paragraphs that follow the quoted resolution in a letter, which ask the party concerned to carry
  * out its tasks.
  */
-export function buildLetterRequestText(
+export function buildTaskRequestParagraphs(
   tasks: readonly ResolutionTaskTable[],
   concerned: string,
   today: string,
@@ -75,7 +75,7 @@ export const resolutionLetterTemplate: DocumentTemplate = {
   name: 'resolution-letter',
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {
-    const found = await letterWithResolution(db, id)
+    const found = await findLetterWithResolution(db, id)
     if (!found) return null
     const {letter, resolution} = found
     const names = await loadOfficeNames(deps, db, resolution.unitId)
@@ -90,7 +90,7 @@ export const resolutionLetterTemplate: DocumentTemplate = {
     return {model: {...letterSheet(resolution, letter, names.office, document), signerName}, wording, named}
   },
   async requireAuthor(_, db, {ability}, id) {
-    const {letter} = orNotFound(await letterWithResolution(db, id))
+    const {letter} = orNotFound(await findLetterWithResolution(db, id))
     const {unitId} = await resolutions.require(db, ability, letter.resolutionId, 'edit')
     return {
       record: {subject: resolutionSubject, subjectId: letter.resolutionId, unitId},
@@ -106,7 +106,7 @@ function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonl
   const says = (phrase: string) => text.replace(/\s|พ\.ศ\./g, '').includes(phrase.replace(/\s|พ\.ศ\./g, ''))
   // For a letter to a group, such as all agencies, tasks are also found by looking for their text in the letter. The
   // group's name alone is not reliable, because it is removed from a task when one agency's part is corrected.
-  const named = !concerned || groupAddressees.has(concerned) ? tasks.filter(({what}) => says(what)) : []
+  const named = !concerned || letterAddresseeByUnitGroup.has(concerned) ? tasks.filter(({what}) => says(what)) : []
   const own = [...filterTasksByOwner(tasks, concerned ?? ''), ...named]
   if (own.length === 0) return /^ขอให้/m.test(text) && says(thai('resolutionLetter.toDo'))
   const datedRequests = text.match(/^ขอให้.* ภายในวันที่/gm) ?? []
@@ -119,7 +119,7 @@ function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonl
  * was corrected after it was issued.
  */
 export async function isResolutionLetterOutdated(db: Reader, letterId: string) {
-  const found = await letterWithResolution(db, letterId)
+  const found = await findLetterWithResolution(db, letterId)
   if (!found) return false
   const {resolution, letter} = found
   if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await listResolutionTasks(db, resolution.id)))
@@ -159,12 +159,12 @@ const defaultLetterBody = `
   {ข้อความต่อจากมติ}`
 
 const letterBody = (resolution: ResolutionForLetter, letter: ResolutionLetterTable) =>
-  shippedBody({
+  buildBodyFromStandardWording({
     kind: 'resolution-letter',
     unitId: resolution.unitId,
     shipped: defaultLetterBody,
     required: {
-      คณะกรรมการ: spaceBeforeAbbreviation(resolution.committeeName),
+      คณะกรรมการ: prependSpaceIfAbbreviated(resolution.committeeName),
       ครั้งที่ประชุม: meetingNumberOf(resolution),
       วันประชุม: formatDay(resolution.heldOn, 'th', 'long'),
       มติ: resolvedLines(resolution).flatMap(linesToBlocks),
@@ -181,7 +181,7 @@ function letterSheet(
 ) {
   const {committeeName, secrecy} = resolution
   return {
-    title: `แจ้งมติ${spaceBeforeAbbreviation(committeeName)}`,
+    title: `แจ้งมติ${prependSpaceIfAbbreviated(committeeName)}`,
     crumbs: [],
     back: resolutionItemPath(resolution),
     secrecy: secrecy === 'open' ? null : thai(`agenda.secrecy.${secrecy}`),

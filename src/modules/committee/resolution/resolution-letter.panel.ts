@@ -41,7 +41,7 @@ export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subj
 }
 
 /** Asks the secretary to correct an outdated letter, or to send its addressee a new one. */
-export const outdatedLetterTasks: ReadTasks = async ({db}, {ability}) => {
+export const loadOutdatedLetterTasks: ReadTasks = async ({db}, {ability}) => {
   const tasks = []
   for (const {id, resolutionId, addressee} of await listPossiblyOutdatedLetters(db, ability)) {
     const last = (await listResolutionLetters(db, resolutionId)).findLast(

@@ -2,7 +2,12 @@ import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {findUnitByName} from '#modules/personnel'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {draftCallout, duplicateNumberQuestions, showIssuedDocument, signerNote} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
+  showIssuedDocument,
+  signerNote,
+} from '#services/documents'
 import {
   type Ctx,
   formGroup,
@@ -14,7 +19,7 @@ import {
   withdrawalForm,
 } from '#web'
 import {formatSecretDocumentTitle} from '../agenda/download-name.ts'
-import {groupAddressees} from '../assignment/owner.ts'
+import {letterAddresseeByUnitGroup} from '../assignment/owner.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {
@@ -67,14 +72,20 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
         )
         return {
           ...draft,
-          addressee: groupAddressees.get(concerned) ?? (await findUnitHeadTitle(deps, concerned)) ?? concerned,
+          addressee:
+            letterAddresseeByUnitGroup.get(concerned) ?? (await findUnitHeadTitle(deps, concerned)) ?? concerned,
         }
       },
       version: ({entry: letter}) => letter?.version,
       page: ({entry: letter, ...resolution}, t, ctx) => ({
         callout:
           letter && !letter.sentOn
-            ? draftCallout(t, resolutionLetterTemplate.name, letter.id, `${resolutionLetterPath(letter)}/print`)
+            ? buildDraftLinksNotice(
+                t,
+                resolutionLetterTemplate.name,
+                letter.id,
+                `${resolutionLetterPath(letter)}/print`,
+              )
             : null,
         lead: resolution.title,
         hidden: [{name: 'concerned', value: readConcernedName(ctx, letter)}],
@@ -82,7 +93,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       questions: async ({entry}, {letter, sentOn}) =>
         letter === entry?.letter
           ? []
-          : duplicateNumberQuestions(deps.db, letter, sentOn, {
+          : listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {
               kind: resolutionLetterTemplate.name,
               subjectId: entry?.id ?? '',
             }),

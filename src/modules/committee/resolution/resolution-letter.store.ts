@@ -28,7 +28,7 @@ export const findResolutionForLetter = (db: Reader, ability: Ability, id: string
     .where(visible(ability, 'read', 'Resolution', 'resolution'))
     .executeTakeFirst()
 
-export async function letterWithResolution(db: Reader, letterId: string) {
+export async function findLetterWithResolution(db: Reader, letterId: string) {
   const letter = await rowById(db, 'resolutionLetter', letterId)
   const resolution = letter && (await selectResolutionForLetter(db, letter.resolutionId).executeTakeFirst())
   return resolution && {letter, resolution}

@@ -1,16 +1,16 @@
 import type {Translate} from '#core'
 import {invalidField} from '#lib'
-import {sameText} from '#thai'
+import {isSameNormalisedText} from '#thai'
 import type {AgendaItemTable, ResolutionTable} from '../tables.ts'
-import {decidesPenalty, noPenalty, type PenaltyChoice, parsePenalties} from './penalty.ts'
+import {isDisciplinaryPenaltyItem, noPenalty, type PenaltyChoice, parsePenalties} from './penalty.ts'
 
 export type ResolutionWording = Pick<ResolutionTable, 'text' | 'carried' | 'instead'>
 
-export const notedWording = 'ที่ประชุมรับทราบ'
+export const meetingTookNoteText = 'ที่ประชุมรับทราบ'
 
 /** Whether a resolution says only that the meeting took note. */
-export const isNotingResolution = ({way, text}: Pick<ResolutionTable, 'way' | 'text'>): boolean =>
-  way === 'assent' && text === notedWording
+export const isAcknowledgementOnlyResolution = ({way, text}: Pick<ResolutionTable, 'way' | 'text'>): boolean =>
+  way === 'assent' && text === meetingTookNoteText
 
 /**
  * Whether a task can be assigned under an agenda item that the meeting merely took note of. Assigning one creates a
@@ -41,7 +41,7 @@ export const formatResolutionText = (wording: ResolutionWording, t: Translate): 
   formatResolutionLines(wording, [], t).join('\n')
 
 /** Returns how the outvoted (dissenting) members voted, and how many they are. */
-export const outvotedSide = ({carried, votesFor, votesAgainst}: VoteCounts) =>
+export const getMinorityVote = ({carried, votesFor, votesAgainst}: VoteCounts) =>
   carried === 1 ? ({choice: 'against', count: votesAgainst} as const) : ({choice: 'for', count: votesFor} as const)
 
 const rejectionWordingPattern =
@@ -66,12 +66,14 @@ export function validateResolutionWording(
   const {text, carried, instead} = wording
   if (carried === 1 && instead !== null) throw invalidField('instead', 'resolution.problem.notLost')
   const isDecision =
-    instead === null ? rejectionWordingPattern.test(text) && !sameText(text, item.proposal) : sameText(text, instead)
+    instead === null
+      ? rejectionWordingPattern.test(text) && !isSameNormalisedText(text, item.proposal)
+      : isSameNormalisedText(text, instead)
   if (carried === 0 && isDecision) throw invalidField('text', 'resolution.problem.notTheMotion')
   // If a motion for one penalty is defeated, another penalty cannot simply be entered as the decision taken instead. It
   // needs a vote of its own, because the disciplinary case acts only on a motion that passed.
   const isOtherPenalty = penalty !== null && penalty !== noPenalty && !parsePenalties(text).includes(penalty)
-  if (instead !== null && decidesPenalty(item) && (isOtherPenalty || parsePenalties(instead).length > 0))
+  if (instead !== null && isDisciplinaryPenaltyItem(item) && (isOtherPenalty || parsePenalties(instead).length > 0))
     throw invalidField('instead', 'resolution.problem.penaltyNeedsVote')
   return wording
 }

@@ -1,17 +1,22 @@
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, orNotFound, pluckIds} from '#lib'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {findInterestConflicts} from '../agenda/recusal-detection.ts'
 import {assignTaskToOwners} from '../assignment/assignment.actions.ts'
-import type {SharedTask} from '../assignment/assignment.fields.ts'
-import {hasLinkedOwner} from '../assignment/assignment.ts'
+import type {MultiOwnerTaskInput} from '../assignment/assignment.fields.ts'
+import {isOwnerKnownUnitOrOfficial} from '../assignment/assignment.ts'
 import {createTaskOwnersResolver, type TaskOwner} from '../assignment/owner.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
-import {assertMinutesUnconfirmed, assertQuorum, chosenPresider, ensureItemOpen} from '../room/item-in-room.actions.ts'
-import {lockMeetingRoom} from '../room/room.actions.ts'
+import {
+  assertMinutesUnconfirmed,
+  assertQuorum,
+  ensureItemOpen,
+  pickElectedPresiderId,
+} from '../room/item-in-room.actions.ts'
+import {lockMeetingWithAttendance} from '../room/room.actions.ts'
 import {
   attendanceDuringItem,
   calculateRoomQuorum,
@@ -33,7 +38,7 @@ import {
 } from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {redraftResolutionLetters} from './resolution-letter.actions.ts'
-import {canAddTaskToNotedItem, notedWording, outvotedSide} from './resolution-wording.ts'
+import {canAddTaskToNotedItem, getMinorityVote, meetingTookNoteText} from './resolution-wording.ts'
 
 /**
  * Records how the meeting decided the open item, and closes it.
@@ -46,7 +51,7 @@ export async function resolveAgendaItem(tx: Tx, meetingId: string, itemId: strin
   const decision = buildVoteDecision(item, input, pluckIds(participants))
   if (!findOpenItemPresider(participants, item, row)) throw conflict('room.problem.noPresider')
   const id = await addResolution(tx, {row, room, item, recusals}, decision)
-  const presiderId = chosenPresider(participants, item, row)
+  const presiderId = pickElectedPresiderId(participants, item, row)
   await agendaItems.update(tx, item, {
     state: 'decided',
     closedAt: tx.now,
@@ -123,7 +128,7 @@ export function summarizeChallengeBallots(recusals: readonly RecusalTable[], pre
 }
 
 async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
-  const {room} = await lockMeetingRoom(tx, meetingId)
+  const {room} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
   const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
@@ -144,7 +149,7 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
     throw invalidField('memberId', 'resolution.problem.tookNoPart', {name: seat.name})
   const cast = await listResolutionBallots(tx.db, resolution.id)
   const own = cast.find(({memberId}) => memberId === seat.id)
-  const {choice, count} = outvotedSide(resolution)
+  const {choice, count} = getMinorityVote(resolution)
   if (own ? own.choice !== choice : resolution.way === 'by-name')
     throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
   const {reason} = input
@@ -182,12 +187,12 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
 export async function resolveTaskOwners(
   tx: Tx,
   {unitId, resolvedOn}: ResolutionTable,
-  {who, agencies, dueOn}: SharedTask,
+  {who, agencies, dueOn}: MultiOwnerTaskInput,
   current: readonly TaskOwner[] = [],
 ) {
   const {owners, problems} = await (await createTaskOwnersResolver(tx.db, unitId, current))(who, agencies)
   if (dueOn !== null && dueOn < resolvedOn)
-    problems.push(problemAt('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn}))
+    problems.push(buildFieldError('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn}))
   if (problems.length > 0) throw invalid(problems)
   return owners
 }
@@ -197,7 +202,7 @@ export async function resolveTaskOwners(
  * This is needed before assigning a task, because every task must belong to a resolution.
  */
 async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string): Promise<void> {
-  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const {row, room} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
   if (!canAddTaskToNotedItem(item)) return
   const noting = {
@@ -209,25 +214,25 @@ async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string
     instead: null,
     penalty: null,
   } satisfies Partial<VoteInput>
-  const decision = buildVoteDecision(item, {...noting, text: notedWording}, [])
+  const decision = buildVoteDecision(item, {...noting, text: meetingTookNoteText}, [])
   await addResolution(
     tx,
     {row, room: attendanceDuringItem(room, item), item, recusals: await listItemRecusals(tx.db, [itemId])},
     decision,
   )
-  await agendaItems.update(tx, item, {state: 'decided', resolution: notedWording})
+  await agendaItems.update(tx, item, {state: 'decided', resolution: meetingTookNoteText})
 }
 
 /**
  * Adds a task to an item's resolution.
  * @returns whether every owner is a known unit or official
  */
-export async function addResolutionTask(tx: Tx, meetingId: string, itemId: string, input: SharedTask) {
+export async function addResolutionTask(tx: Tx, meetingId: string, itemId: string, input: MultiOwnerTaskInput) {
   await storeNotingAsResolution(tx, meetingId, itemId)
   const {resolution} = await editableResolution(tx, meetingId, itemId)
   const owners = await resolveTaskOwners(tx, resolution, input)
   const before = await listResolutionTasks(tx.db, resolution.id)
   await assignTaskToOwners(tx, {...resolution, ...input, resolutionId: resolution.id}, owners)
   await redraftResolutionLetters(tx, before)
-  return owners.every(hasLinkedOwner)
+  return owners.every(isOwnerKnownUnitOrOfficial)
 }

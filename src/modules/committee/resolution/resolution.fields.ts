@@ -11,21 +11,21 @@ const choices = ['for', 'against', 'abstain'] as const
  * Builds the fields for each member's vote in a roll-call vote. They are optional here, because `tallyVote` reports
  * missing votes.
  */
-export const memberVoteRows = (method: VoteMethod, seats: readonly Seat[]) =>
+export const buildRollCallVoteFields = (method: VoteMethod, seats: readonly Seat[]) =>
   field.rows({
     keys: method === 'by-name' ? seats.map(({id}) => id) : [],
     nameOf: (_, memberId) => `choice-${memberId}`,
     fieldsOf(memberId) {
       const values = {name: seats.find(({id}) => id === memberId)?.name ?? ''}
       const radios = field.radios(choices, 'resolution.choice', {label: 'resolution.field.member', values})
-      return {choice: field.parsedBy(radios, optionalChoice(choices).catch(null))}
+      return {choice: field.withSchema(radios, optionalChoice(choices).catch(null))}
     },
   })
 
 /** The fields of a vote count. Which are required depends on the voting method, so `tallyVote` checks that. */
 export const voteCountFields = {
   way: field.hidden(choice(voteMethods)),
-  choices: memberVoteRows('assent', []),
+  choices: buildRollCallVoteFields('assent', []),
   for: field.custom({kind: 'number', label: 'resolution.choice.for'}, optionalWholeNumber(0, 200)),
   against: field.custom(
     {kind: 'number', label: 'resolution.choice.against', help: 'resolution.field.abstainHelp'},
@@ -39,7 +39,7 @@ export const voteCountFields = {
 }
 
 /** Hides the fields that do not apply to a voting method. */
-export const voteMethodWidgets = (method: VoteMethod) => ({
+export const adaptWidgetsToVoteMethod = (method: VoteMethod) => ({
   ...((method === 'assent' || method === 'by-name') && {for: null, against: null}),
   ...(method === 'assent' && {casting: null, instead: null}),
   ...(method !== 'assent' && {text: {label: 'resolution.field.motion', help: 'resolution.field.motionHelp'}}),
@@ -54,7 +54,7 @@ export const alternativeDecisionField = field.textarea(8000, {
 
 export const voteFields = {
   ...voteCountFields,
-  text: field.parsedBy(resolutionTextField, optionalText(20_000)),
+  text: field.withSchema(resolutionTextField, optionalText(20_000)),
   instead: alternativeDecisionField,
   penalty: field.custom(
     {
@@ -68,7 +68,7 @@ export const voteFields = {
 export type VoteInput = Input<typeof voteFields>
 
 /** Builds one field for the meeting's answer to each remark on the minutes that it confirms. */
-export const remarkAnswerRows = (remarks: readonly UnansweredRemark[]) =>
+export const buildRemarkAnswerFields = (remarks: readonly UnansweredRemark[]) =>
   field.rows({
     keys: remarks.map(({id}) => id),
     nameOf: (_, remarkId) => `answer-${remarkId}`,

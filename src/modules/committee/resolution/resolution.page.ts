@@ -1,24 +1,24 @@
 import {type Translate, translator} from '#core'
-import {confirmButton, type PersonalReader} from '#web'
+import {confirmButton, type PageReaderWithActor} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {assignedTaskBadge} from '../assignment/assignment.page.ts'
 import {assignedTaskPath, groupResolutionTasks} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
-import {describeItemOutcome, quorumValues} from '../meeting/now.page.ts'
+import {describeItemOutcome, pickQuorumCounts} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {proceedingsItemPath} from '../proceedings/proceedings.ts'
 import {resolutionTaskPath, sharedTaskCorrectionPath} from '../register/register.ts'
 import {type calculateRoomQuorum, findOpenItemPresider} from '../room/sitting.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
-import {decidesPenalty, insertPenaltyInText} from './penalty.ts'
+import {insertPenaltyInText, isDisciplinaryPenaltyItem} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
 import {
   formatResolutionLines,
   formatResolutionText,
   formatVoteCount,
+  getMinorityVote,
   hasUnfilledBlank,
-  outvotedSide,
 } from './resolution-wording.ts'
 import type {BallotTable} from './tables.ts'
 import {tallyVote, toVotesByMember, type VoteMethod, voteMethods} from './vote.ts'
@@ -33,7 +33,7 @@ export function defaultResolutionText(
 ): string {
   // For a disciplinary case, the item's proposal is not a usable resolution text, because it only asks the committee to
   // consider the case.
-  if (proposal !== null && !decidesPenalty({kind, sourceId})) return proposal
+  if (proposal !== null && !isDisciplinaryPenaltyItem({kind, sourceId})) return proposal
   if (kind) return t(`agenda.model.${kind}`)
   return sourceSubject === meetingSubject ? title : ''
 }
@@ -41,7 +41,10 @@ export function defaultResolutionText(
 /**
  * Asks the user to confirm the text as it will print, if the motion was defeated or still has a blank from a template.
  */
-export function voteQuestions(vote: Omit<VoteInput, 'penalty'> & Partial<VoteInput>, voters: readonly Seat[]) {
+export function listVoteWarningsToConfirm(
+  vote: Omit<VoteInput, 'penalty'> & Partial<VoteInput>,
+  voters: readonly Seat[],
+) {
   const ids = voters.map(({id}) => id)
   const counted = tallyVote({...vote, choices: toVotesByMember(vote)}, ids)
   if ('problems' in counted) return []
@@ -79,7 +82,7 @@ export function buildVoteFormHeader({row, item, way, voters, quorum}: VoteFormDa
     })),
     standing: {
       tone: quorum.holds ? 'info' : 'attention',
-      title: t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)),
+      title: t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', pickQuorumCounts(quorum)),
       text: presider ? t('room.presides', {name: presider.name}) : t('room.problem.noPresider'),
       items: way === 'assent' ? [{text: t('resolution.assentAsks'), href: null}] : [],
     },
@@ -99,7 +102,7 @@ export type DecisionCardData = {
 /**
  * Builds the task lists of a resolution. `tasks` has one row for each owner, and `taskGroups` one row for each task.
  */
-function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, reader: PersonalReader) {
+function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, reader: PageReaderWithActor) {
   const lineOf = ({id, what, who, dueOn, doneOn, outcome}: ResolutionTaskTable) => ({
     what,
     who,
@@ -122,7 +125,7 @@ function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, read
 export function buildDecisionCard(
   {sitting, item, ballots, tasks, confirmed}: DecisionCardData,
   canEdit: boolean,
-  reader: PersonalReader,
+  reader: PageReaderWithActor,
 ) {
   const {t} = reader
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
@@ -159,7 +162,7 @@ export function buildDecisionCard(
     ...taskLists(tasks, canEdit, reader),
     correct: canEditVote && sitting.row.state === 'ended' ? proceedingsItemPath(item) : null,
     reword: canEdit && isCopy ? `${path}/wording` : null,
-    dissent: canEditVote && outvotedSide(resolution).count > 0 ? `${path}/dissents` : null,
+    dissent: canEditVote && getMinorityVote(resolution).count > 0 ? `${path}/dissents` : null,
     task: canEdit ? `${path}/tasks` : null,
   }
 }

@@ -4,32 +4,38 @@ import {noteLateEntry} from '#services/from-paper'
 import {type Ctx, field, type Routes, redirectAfterChange, translatorFor} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {
-  agendaItemForms,
   agendaItemRoute,
-  itemTitleAsLead,
+  createAgendaItemFormGroup,
   loadEditableAgendaItem,
-  loadItemWithSitting,
+  loadItemWithLiveMeeting,
+  useItemTitleAsPageSubtitle,
 } from '../agenda/item-reading.ts'
-import {sharedTaskFields, validateTaskOwners} from '../assignment/assignment.fields.ts'
-import {taskOwnerWidgets} from '../assignment/owner.ts'
+import {multiOwnerTaskFields, validateTaskOwners} from '../assignment/assignment.fields.ts'
+import {buildTaskOwnerWidgets} from '../assignment/owner.ts'
 import {roomPath} from '../meeting/meeting.ts'
-import {seatOptions} from '../meeting/meeting-reading.ts'
+import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
 import {confirmMinutesByResolution} from '../minutes/minutes.actions.ts'
-import {listVisibleUnansweredRemarks, minutesToConfirm} from '../minutes/minutes.store.ts'
+import {listMinutesToConfirm, listVisibleUnansweredRemarks} from '../minutes/minutes.store.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, listParticipants} from '../room/sitting.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
-import {decidesPenalty} from './penalty.ts'
+import {isDisciplinaryPenaltyItem} from './penalty.ts'
 import {addResolutionTask, recordDissent, removeDissent, resolveAgendaItem} from './resolution.actions.ts'
-import {dissentFields, memberVoteRows, remarkAnswerRows, voteFields, voteMethodWidgets} from './resolution.fields.ts'
-import {buildVoteFormHeader, defaultResolutionText, voteQuestions} from './resolution.page.ts'
+import {
+  adaptWidgetsToVoteMethod,
+  buildRemarkAnswerFields,
+  buildRollCallVoteFields,
+  dissentFields,
+  voteFields,
+} from './resolution.fields.ts'
+import {buildVoteFormHeader, defaultResolutionText, listVoteWarningsToConfirm} from './resolution.page.ts'
 import {listResolutionBallots, resolutions} from './resolution.store.ts'
 import {resolutionPath} from './resolution.ts'
-import {canAddTaskToNotedItem, outvotedSide} from './resolution-wording.ts'
+import {canAddTaskToNotedItem, getMinorityVote} from './resolution-wording.ts'
 import {voteMethods} from './vote.ts'
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
   router.get(resolutionPath(':id'), (ctx) => redirectToItem(ctx, deps))
-  const form = agendaItemForms(router, deps, 'resolution')
+  const form = createAgendaItemFormGroup(router, deps, 'resolution')
   form('vote', {
     path: `${agendaItemRoute}/resolution`,
     load: (ctx) => loadVoteFormData(ctx, deps),
@@ -40,17 +46,20 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       ...voteFields,
-      answers: remarkAnswerRows([]),
+      answers: buildRemarkAnswerFields([]),
       corrected: field.checkbox({help: 'resolution.field.correctedHelp'}),
     },
-    adapt: ({way, voters, remarks}) => ({choices: memberVoteRows(way, voters), answers: remarkAnswerRows(remarks)}),
+    adapt: ({way, voters, remarks}) => ({
+      choices: buildRollCallVoteFields(way, voters),
+      answers: buildRemarkAnswerFields(remarks),
+    }),
     widgets: ({item, way, confirmsMinutes}) => ({
-      ...voteMethodWidgets(way),
-      ...(!decidesPenalty(item) && {penalty: null}),
+      ...adaptWidgetsToVoteMethod(way),
+      ...(!isDisciplinaryPenaltyItem(item) && {penalty: null}),
       ...(!confirmsMinutes && {corrected: null}),
     }),
     values: ({item}, ctx) => ({text: defaultResolutionText(item, translatorFor(ctx))}),
-    questions: ({voters}, input) => voteQuestions(input, voters),
+    questions: ({voters}, input) => listVoteWarningsToConfirm(input, voters),
     version: ({item}) => item.version,
     page: ({row, item, way}) => ({lead: item.title, back: roomPath(row.id), hidden: [{name: 'way', value: way}]}),
     view: 'committee/resolution/vote',
@@ -73,11 +82,11 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     async widgets({sitting, item, resolution}) {
       const ballots = await listResolutionBallots(deps.db, resolution.id)
       const seats = listClosedItemParticipants(sitting, item, sitting.recusals).filter(({id}) =>
-        ballots.every(({memberId, choice}) => memberId !== id || choice === outvotedSide(resolution).choice),
+        ballots.every(({memberId, choice}) => memberId !== id || choice === getMinorityVote(resolution).choice),
       )
-      return {memberId: {options: seatOptions(seats)}}
+      return {memberId: {options: buildMemberSelectOptions(seats)}}
     },
-    page: itemTitleAsLead,
+    page: useItemTitleAsPageSubtitle,
     run: (tx, {row, item}, input) => recordDissent(tx, row.id, item.id, input),
     flash: 'resolution.said.dissented',
   })
@@ -92,10 +101,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
       const noted = await loadEditableAgendaItem(ctx, deps)
       return canAddTaskToNotedItem(noted.item) ? noted : loadDecidedItem(ctx, deps)
     },
-    fields: sharedTaskFields,
+    fields: multiOwnerTaskFields,
     check: validateTaskOwners,
-    widgets: ({row}) => taskOwnerWidgets(deps.db, row.unitId),
-    page: itemTitleAsLead,
+    widgets: ({row}) => buildTaskOwnerWidgets(deps.db, row.unitId),
+    page: useItemTitleAsPageSubtitle,
     run: (tx, {row, item}, input) => addResolutionTask(tx, row.id, item.id, input),
     flash: (isOwned) => (isOwned ? 'resolution.said.tasked' : 'assignment.savedWithoutOwner'),
   })
@@ -108,7 +117,7 @@ async function redirectToItem(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 export async function loadDecidedItem(ctx: Ctx, deps: Deps) {
-  const {row, item, sitting} = await loadItemWithSitting(ctx, deps)
+  const {row, item, sitting} = await loadItemWithLiveMeeting(ctx, deps)
   const resolution = orNotFound(sitting.resolutions.find(({itemId}) => itemId === item.id))
   return {row, item, sitting, resolution}
 }
@@ -119,9 +128,9 @@ export async function loadDecidedItem(ctx: Ctx, deps: Deps) {
  */
 async function loadVoteFormData(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const {row, item, sitting} = await loadItemWithSitting(ctx, deps)
+  const {row, item, sitting} = await loadItemWithLiveMeeting(ctx, deps)
   const recusals = sitting.recusals.filter(({itemId}) => itemId === item.id)
-  const minutes = (await minutesToConfirm(deps.db, ability, [item])).find(({state}) => state === 'sent')
+  const minutes = (await listMinutesToConfirm(deps.db, ability, [item])).find(({state}) => state === 'sent')
   return {
     row,
     item,

@@ -3,10 +3,10 @@ import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {meetingRuleTerms} from '../meeting/shares.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
-import {countDissentReasons, resolutionsToEvaluate} from './resolution.store.ts'
+import {countDissentReasons, loadResolutionsForComplianceCheck} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {outvotedSide} from './resolution-wording.ts'
-import {resolutionResolvingForm} from './resolving-forms.ts'
+import {getMinorityVote} from './resolution-wording.ts'
+import {findFormToFixResolutionBreach} from './resolving-forms.ts'
 
 const resolutionFacts: Subject = {
   name: 'resolution',
@@ -77,7 +77,7 @@ export const resolutionRuleSubject: RuleSubject = {
   async facts({db}, which, on = null) {
     const rows = await readFilteredBatch(
       which,
-      (some) => resolutionsToEvaluate(db, some),
+      (some) => loadResolutionsForComplianceCheck(db, some),
       (all) => all.filter(({resolvedOn}) => on === null || resolvedOn <= on),
     )
     const reasons = await countDissentReasons(db, pluckIds(rows))
@@ -101,7 +101,7 @@ export const resolutionRuleSubject: RuleSubject = {
               carried: row.carried === 1,
               dissentersWithoutReason: countUnexplainedDissents(
                 row.way,
-                outvotedSide(row).count,
+                getMinorityVote(row).count,
                 reasons.get(row.id) ?? 0,
               ),
               conflictedVoters: row.conflicted,
@@ -112,6 +112,6 @@ export const resolutionRuleSubject: RuleSubject = {
             },
     }))
   },
-  mend: resolutionResolvingForm,
+  mend: findFormToFixResolutionBreach,
   mayMend: (ability, record) => can(ability, 'edit', resolutionSubject, record),
 }

@@ -106,7 +106,7 @@ async function resolutionNames(db: Reader, ids: string[]): Promise<Map<string, s
  * Loads a batch of resolutions for the compliance rules, with the item's title and the meeting details that determine
  * the quorum.
  */
-export function resolutionsToEvaluate(db: Reader, which: RecordBatch) {
+export function loadResolutionsForComplianceCheck(db: Reader, which: RecordBatch) {
   const query = db
     .selectFrom('resolution')
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
@@ -138,7 +138,7 @@ export async function countDissentReasons(db: Reader, resolutionIds: string[]): 
  * Finds a resolution together with the status of its meeting and of the minutes, which determine whether the resolution
  * can still be corrected.
  */
-export const resolutionWithStates = (db: Reader, id: string) =>
+export const findResolutionWithMeetingStatus = (db: Reader, id: string) =>
   db
     .selectFrom('resolution')
     .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')

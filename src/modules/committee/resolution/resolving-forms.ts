@@ -1,18 +1,18 @@
 // Finds the form that corrects a resolution. Nothing can be corrected once the minutes are confirmed.
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {voteCorrectionPath} from '../correction/correction.ts'
 import {proceedingsItemPath} from '../proceedings/proceedings.ts'
-import {resolutionWithStates} from './resolution.store.ts'
+import {findResolutionWithMeetingStatus} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 
-export async function resolutionResolvingForm(
+export async function findFormToFixResolutionBreach(
   id: string,
   _fact: string,
-  {deps, caller, ruleId}: ResolvingFormContext,
-): Promise<ResolvingForm> {
-  const row = await resolutionWithStates(deps.db, id)
+  {deps, caller, ruleId}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
+  const row = await findResolutionWithMeetingStatus(deps.db, id)
   if (!row) return null
   const form = (href: string) => ({href, isAllowed: can(caller.ability, 'edit', resolutionSubject, row)})
   const item = {id: row.itemId, meetingId: row.meetingId}

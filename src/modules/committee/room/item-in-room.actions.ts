@@ -1,7 +1,7 @@
 import type {Ability, Reader, Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {sameText} from '#thai'
+import {isSameNormalisedText} from '#thai'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
@@ -9,13 +9,13 @@ import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {findNextMeeting, meetings} from '../meeting/meeting.store.ts'
-import {staysAfterChallenge} from '../meeting/procedure.ts'
+import {mayChallengedMemberStay} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import type {AgendaItemTable, MeetingTable, RecusalTable} from '../tables.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import type {RecusalInput} from './room.actions.ts'
-import {conflictWithValues, lockMeetingRoom} from './room.actions.ts'
+import {buildConflictRefusal, lockMeetingWithAttendance} from './room.actions.ts'
 import {calculateRoomQuorum, listParticipants, type RoomAttendance} from './sitting.ts'
 
 /**
@@ -25,7 +25,7 @@ import {calculateRoomQuorum, listParticipants, type RoomAttendance} from './sitt
  * dealt with or must be started explicitly
  */
 export async function ensureItemOpen(tx: Tx, meetingId: string, id: string) {
-  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const {row, room} = await lockMeetingWithAttendance(tx, meetingId)
   if ((await lockEditableAgendaItem(tx, meetingId, id, null)).state === 'waiting') {
     await openAgendaItem(tx, meetingId, id)
     if ((await findRestrictedItemIds(tx.db, row)).has(id)) throw conflict('room.problem.startFirst')
@@ -42,7 +42,7 @@ export async function ensureItemOpen(tx: Tx, meetingId: string, id: string) {
  */
 export function assertQuorum(room: RoomAttendance, recusals: readonly RecusalTable[]): void {
   const {holds, present, needed} = calculateRoomQuorum(room, recusals)
-  if (!holds) throw conflictWithValues('room.problem.quorumLost', {present, needed})
+  if (!holds) throw buildConflictRefusal('room.problem.quorumLost', {present, needed})
 }
 
 /**
@@ -56,7 +56,7 @@ export const clearedItemAttendance = {absentees: null, presiderId: null}
  * closed. A member elected for this item is used if that member takes part. Otherwise the member elected for the whole
  * meeting is used.
  */
-export const chosenPresider = (
+export const pickElectedPresiderId = (
   participants: readonly Seat[],
   item: AgendaItemTable,
   row: MeetingTable,
@@ -64,7 +64,7 @@ export const chosenPresider = (
 
 /** Opens an item. @throws Refusal conflict: another item is open, or this one was dealt with */
 export async function openAgendaItem(tx: Tx, meetingId: string, id: string): Promise<void> {
-  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const {row, room} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
@@ -84,7 +84,7 @@ export async function openAgendaItem(tx: Tx, meetingId: string, id: string): Pro
  * Returns an item that was opened by mistake to the waiting status. An item with notes is rejected, because it was
  * discussed.
  */
-export const itemOpeningWithdrawal = agendaItems.withdrawal({
+export const discussionStartWithdrawal = agendaItems.withdrawal({
   version: 'none',
   async lockEntry(tx: Tx, meetingId: string, id: string) {
     await meetings.lockForUpdate(tx, meetingId, 'edit', null)
@@ -125,7 +125,7 @@ export async function saveDiscussionNotes(
   await assertMinutesUnconfirmed(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return
-  if (was !== undefined && !sameText(item.discussion, was)) throw conflict('room.problem.notesChanged')
+  if (was !== undefined && !isSameNormalisedText(item.discussion, was)) throw conflict('room.problem.notesChanged')
   const opens = meeting.state === 'open' && item.state === 'waiting'
   const opened = opens ? (await ensureItemOpen(tx, meetingId, id)).item : item
   if (opened.openedAt === null) throw conflict('room.problem.itemNotOpen')
@@ -140,7 +140,7 @@ export async function closeAgendaItem(tx: Tx, meetingId: string, id: string, as:
   const {row, room, item, recusals} = await ensureItemOpen(tx, meetingId, id)
   if (as === 'noted') assertQuorum(room, recusals)
   const verb = as === 'noted' ? 'taken-note-of' : 'deferred'
-  const presiderId = chosenPresider(listParticipants(room, recusals), item, row)
+  const presiderId = pickElectedPresiderId(listParticipants(room, recusals), item, row)
   await agendaItems.change(tx, item, {state: as, closedAt: tx.now, presiderId}, verb, {after: {title: item.title}})
   const next = as === 'deferred' ? await findNextMeeting(tx.db, row) : undefined
   if (next) await carryOverAgendaItems(tx, next, [item])
@@ -152,7 +152,7 @@ export async function closeAgendaItem(tx: Tx, meetingId: string, id: string, as:
  * @returns whether the member may stay
  */
 export async function recuseMember(tx: Tx, meetingId: string, id: string, input: RecusalInput): Promise<boolean> {
-  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const {row, room} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
   const seat = room.seats.find((each) => each.id === input.memberId)
@@ -174,7 +174,7 @@ export async function recuseMember(tx: Tx, meetingId: string, id: string, input:
   else if (votes !== null && votes > others.length)
     problem('keepVotesFor', 'room.problem.moreVotesThanMembers', {votes, present: others.length})
   if (problems.length > 0 || !seat) throw invalid(problems)
-  const mayStay = votes !== null && staysAfterChallenge(votes, unchallenged)
+  const mayStay = votes !== null && mayChallengedMemberStay(votes, unchallenged)
   const recusal = {
     itemId: id,
     memberId: seat.id,
@@ -194,15 +194,15 @@ export async function recuseMember(tx: Tx, meetingId: string, id: string, input:
 
 /** Readmits a member whose recusal was a mistake. Nobody is readmitted to an item that concerns him personally. */
 export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusalId: string): Promise<void> {
-  const {room} = await lockMeetingRoom(tx, meetingId)
+  const {room} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, null)
   const recusal = (await listItemRecusals(tx.db, [id])).find((each) => each.id === recusalId)
   if (!recusal) throw notFound()
   const name = room.seats.find((seat) => seat.id === recusal.memberId)?.name ?? ''
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
-  if (recusal.liftedAt !== null) throw conflictWithValues('room.problem.backAlready', {name})
+  if (recusal.liftedAt !== null) throw buildConflictRefusal('room.problem.backAlready', {name})
   if (recusal.way === 'found' && recusal.ground === 'party')
-    throw conflictWithValues('room.problem.concernsHim', {name})
+    throw buildConflictRefusal('room.problem.concernsHim', {name})
   await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
   // After lifting a recusal that the member declared, checks the personnel records for a conflict of interest. While
   // the declared recusal was in force, no automatic recusal would have been added for such a conflict.

@@ -1,13 +1,13 @@
 // The view of a meeting that is shown on the room's projector. Guests and recused members may see the screen. An agenda
 // item that is secret or has recusals therefore appears only by number, regardless of who is signed in.
 import type {Deps} from '#core'
-import {currentFiles, filesOfRecord} from '#services/files'
-import {type PersonalReader, pageHead} from '#web'
-import {agendaItemSubject, enclosureNumber} from '../agenda/agenda-item.ts'
+import {filesOfRecord, listLatestFileVersions} from '#services/files'
+import {type PageReaderWithActor, pageHead} from '#web'
+import {agendaItemSubject, formatEnclosureNumber} from '../agenda/agenda-item.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {meetingName} from '../meeting/meeting-reading.ts'
+import {formatMeetingName} from '../meeting/meeting-reading.ts'
 import {meetingBadge} from '../meeting/meetings.page.ts'
 import {agendaItemBadge, describeItemOutcome} from '../meeting/now.page.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
@@ -15,7 +15,7 @@ import {formatPageRange} from '../pack/pack.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 
-export async function projectorPage(deps: Deps, row: MeetingRow, reader: PersonalReader) {
+export async function projectorPage(deps: Deps, row: MeetingRow, reader: PageReaderWithActor) {
   const {t} = reader
   const sitting = await loadLiveMeeting(deps, row, reader)
   const {currentId, lastId, numbers} = sitting
@@ -26,7 +26,7 @@ export async function projectorPage(deps: Deps, row: MeetingRow, reader: Persona
     const item = shown.find((each) => each.id === id)
     const place = numbers.get(id) ?? ''
     const labels = await loadPackPageLabels(deps.db, row.id)
-    const files = item ? currentFiles(await filesOfRecord(deps.db, agendaItemSubject, id)) : []
+    const files = item ? listLatestFileVersions(await filesOfRecord(deps.db, agendaItemSubject, id)) : []
     const pagesOf = (sectionId: string, key: string, number = '') => {
       const range = formatPageRange(labels.get(sectionId))
       return range ? [t(key, {range, number})] : []
@@ -39,7 +39,7 @@ export async function projectorPage(deps: Deps, row: MeetingRow, reader: Persona
         ...pagesOf(id, 'room.projector.pages'),
         ...pagesOf(`minutes-${id}`, 'room.projector.minutesPages'),
         ...files.flatMap((file, at) =>
-          pagesOf(file.id, 'room.projector.enclosurePages', enclosureNumber(item ?? {}, place, at)),
+          pagesOf(file.id, 'room.projector.enclosurePages', formatEnclosureNumber(item ?? {}, place, at)),
         ),
       ],
     }
@@ -48,7 +48,7 @@ export async function projectorPage(deps: Deps, row: MeetingRow, reader: Persona
   const last = shown.find(({id}) => id === lastId)
   const resolution = sitting.resolutions.find(({itemId}) => itemId === last?.id)
   return {
-    ...pageHead(meetingName(row, t)),
+    ...pageHead(formatMeetingName(row, t)),
     refresh: isMeetingOver(row) ? null : `${meetingPath(row.id)}/projector`,
     state: meetingBadge(row, t).label,
     current: currentId ? await currentOf(currentId) : null,

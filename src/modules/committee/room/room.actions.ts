@@ -37,13 +37,13 @@ export const recusalFields = {
 }
 export type RecusalInput = Input<typeof recusalFields>
 
-export const conflictWithValues = (key: string, values: Record<string, string | number>) =>
+export const buildConflictRefusal = (key: string, values: Record<string, string | number>) =>
   new Refusal('conflict', {key, values})
 
 /**
  * Locks the meeting and loads its seats and attendance. The lock serialises two secretaries who act at the same time.
  */
-export async function lockMeetingRoom(tx: Tx, id: string): Promise<{row: MeetingRow; room: RoomAttendance}> {
+export async function lockMeetingWithAttendance(tx: Tx, id: string): Promise<{row: MeetingRow; room: RoomAttendance}> {
   await meetings.lockForUpdate(tx, id, 'edit', null)
   const row = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
   const seats = await listSeatsOnDate(tx.db, row.committeeId, row.heldOn)
@@ -57,7 +57,7 @@ export async function lockMeetingRoom(tx: Tx, id: string): Promise<{row: Meeting
 export function assertMeetingCanBeHeld({state, heldOn}: MeetingRow, today: string): void {
   if (state === 'draft') throw conflict('meeting.problem.notCalled')
   if (state !== 'called' && state !== 'open') throw conflict('meeting.problem.over')
-  if (heldOn > today) throw conflictWithValues('meeting.problem.notToday', {day: heldOn})
+  if (heldOn > today) throw buildConflictRefusal('meeting.problem.notToday', {day: heldOn})
 }
 
 type Arrival = {substitute?: string | null; online?: boolean}
@@ -72,14 +72,14 @@ export async function recordMemberArrival(
   memberId: string,
   {substitute = null, online = false}: Arrival = {},
 ) {
-  const {row, room} = await lockMeetingRoom(tx, id)
+  const {row, room} = await lockMeetingWithAttendance(tx, id)
   assertMeetingCanBeHeld(row, tx.today)
   const seat = orNotFound(room.seats.find((each) => each.id === memberId))
   const there = room.stays.find((stay) => stay.memberId === memberId && isStillPresent(stay))
   if (there?.substitute)
-    throw conflictWithValues('room.problem.substituteThere', {name: seat.name, substitute: there.substitute})
-  if (there && substitute !== null) throw conflictWithValues('room.problem.sitsHimself', {name: seat.name})
-  if (there) throw conflictWithValues('room.problem.thereAlready', {name: seat.name, at: there.arrivedAt})
+    throw buildConflictRefusal('room.problem.substituteThere', {name: seat.name, substitute: there.substitute})
+  if (there && substitute !== null) throw buildConflictRefusal('room.problem.sitsHimself', {name: seat.name})
+  if (there) throw buildConflictRefusal('room.problem.thereAlready', {name: seat.name, at: there.arrivedAt})
   if (substitute !== null && !committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes)
     throw conflict('meeting.problem.noSubstitutes')
   if (online && row.electronic !== 1) throw conflict('correction.problem.notElectronic')
@@ -90,7 +90,7 @@ export async function recordMemberArrival(
 
 /** Records the arrival of several members. Members whom a colleague has recorded meanwhile are skipped. */
 export async function recordMemberArrivals(tx: Tx, id: string, memberIds: readonly string[]): Promise<void> {
-  const {room} = await lockMeetingRoom(tx, id)
+  const {room} = await lockMeetingWithAttendance(tx, id)
   if (!memberIds.every((memberId) => room.seats.some((seat) => seat.id === memberId)))
     throw invalidField('memberIds', 'form.choiceRequired')
   for (const seat of listAbsentSeats(room)) if (memberIds.includes(seat.id)) await recordMemberArrival(tx, id, seat.id)
@@ -101,11 +101,11 @@ export async function recordMemberArrivals(tx: Tx, id: string, memberIds: readon
  * @throws Refusal conflict: the member is not in the room
  */
 export async function recordMemberDeparture(tx: Tx, id: string, memberId: string): Promise<void> {
-  const {row, room} = await lockMeetingRoom(tx, id)
+  const {row, room} = await lockMeetingWithAttendance(tx, id)
   assertMeetingCanBeHeld(row, tx.today)
   const seat = orNotFound(room.seats.find((each) => each.id === memberId))
   const stay = room.stays.find((each) => each.memberId === memberId && isStillPresent(each))
-  if (!stay) throw conflictWithValues('room.problem.notThere', {name: seat.name})
+  if (!stay) throw buildConflictRefusal('room.problem.notThere', {name: seat.name})
   const payload = {unitId: row.unitId, after: {name: stay.substitute ?? seat.name}}
   await attendancePeriods.change(tx, stay, {leftAt: tx.now}, 'left', payload)
 }
@@ -115,11 +115,11 @@ export async function recordMemberDeparture(tx: Tx, id: string, memberId: string
  * @throws Refusal conflict: there is no quorum, or the meeting is already open or cannot be held today
  */
 export async function openMeeting(tx: Tx, id: string): Promise<void> {
-  const {row, room} = await lockMeetingRoom(tx, id)
+  const {row, room} = await lockMeetingWithAttendance(tx, id)
   if (row.state === 'open') throw conflict('room.problem.openAlready')
   assertMeetingCanBeHeld(row, tx.today)
   const {holds, present, needed, entitled: members} = calculateRoomQuorum(room)
-  if (!holds) throw conflictWithValues('room.problem.noQuorum', {present, needed})
+  if (!holds) throw buildConflictRefusal('room.problem.noQuorum', {present, needed})
   const hours = row.heldOn < tx.today ? 'typed-later' : null
   await meetings.change(tx, row, {state: 'open', openedAt: tx.now, hours, members, present}, 'opened')
 }
@@ -129,7 +129,7 @@ export async function openMeeting(tx: Tx, id: string): Promise<void> {
  * presider is present but recused from the item under discussion, the election applies to that item only.
  */
 export async function choosePresider(tx: Tx, id: string, memberId: string): Promise<void> {
-  const {row, room} = await lockMeetingRoom(tx, id)
+  const {row, room} = await lockMeetingWithAttendance(tx, id)
   assertMeetingCanBeHeld(row, tx.today)
   const open = (await listAllAgendaItems(tx.db, id)).find(({state}) => state === 'open')
   const there = listParticipants(room, open ? await listItemRecusals(tx.db, [open.id]) : [])
@@ -162,7 +162,7 @@ export async function deferUndecidedItems(tx: Tx, row: MeetingTable, endedAt = t
 
 /** Closes the meeting and records that everybody left. @returns the number of items deferred to the next one */
 export async function endMeeting(tx: Tx, id: string): Promise<number> {
-  const {row, room} = await lockMeetingRoom(tx, id)
+  const {row, room} = await lockMeetingWithAttendance(tx, id)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   const left = await deferUndecidedItems(tx, row)
   await recordAllDepartures(tx, room)
@@ -181,11 +181,11 @@ async function recordAllDepartures(tx: Tx, room: RoomAttendance): Promise<void> 
  * @throws Refusal conflict: there is a quorum
  */
 export async function abandonMeetingWithoutQuorum(tx: Tx, id: string): Promise<void> {
-  const {row, room} = await lockMeetingRoom(tx, id)
+  const {row, room} = await lockMeetingWithAttendance(tx, id)
   assertMeetingCanBeHeld(row, tx.today)
   if (row.state === 'open') throw conflict('room.problem.endInstead')
   const {holds, present, needed} = calculateRoomQuorum(room)
-  if (holds) throw conflictWithValues('room.problem.quorumThere', {present, needed})
+  if (holds) throw buildConflictRefusal('room.problem.quorumThere', {present, needed})
   await deferUndecidedItems(tx, row)
   await recordAllDepartures(tx, room)
   await meetings.change(tx, row, {state: 'failed', endedAt: tx.now}, 'failed')

@@ -2,17 +2,22 @@
 
 import {can} from '#core'
 import {bangkokDateTime} from '#thai'
-import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
+import {callout, confirmButton, formModel, type PageReaderWithActor, pageHead} from '#web'
 import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
-import {withheldItemsText} from '../agenda/withheld-item.ts'
+import {formatWithheldItemsNote} from '../agenda/withheld-item.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
-import {instantButton} from '../meeting/instant-button.ts'
+import {buildOneClickButton} from '../meeting/instant-button.ts'
 import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
 import {meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {meetingBadge} from '../meeting/meetings.page.ts'
-import {agendaItemBadge, describeItemOutcome, pendingConfirmationPath, quorumValues} from '../meeting/now.page.ts'
+import {
+  agendaItemBadge,
+  describeItemOutcome,
+  findPendingMinutesConfirmationPath,
+  pickQuorumCounts,
+} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {isPastAndUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.ts'
@@ -44,7 +49,7 @@ type RoomPageData = {
 export const findDisplayedItem = ({items, currentId}: LiveMeeting, restricted: ReadonlySet<string>) =>
   items.find(({id, state}) => id === currentId && (state === 'open' || !restricted.has(id)))
 
-export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageData, reader: PersonalReader) {
+export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageData, reader: PageReaderWithActor) {
   const {t} = reader
   const {row, items, recusals} = sitting
   const open = items.find(({state}) => state === 'open') ?? null
@@ -68,10 +73,10 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
       quorum.holds ? 'good' : 'attention',
       then
         ? t(quorum.holds ? 'room.quorumHeld' : 'room.quorumFailed', {
-            ...quorumValues(quorum),
+            ...pickQuorumCounts(quorum),
             hour: formatClockTime(then.at),
           })
-        : t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)),
+        : t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', pickQuorumCounts(quorum)),
       presider
         ? t('room.presides', {name: presider.name})
         : participants.length > 0
@@ -90,7 +95,7 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
     projector: running ? `${meetingPath(row.id)}/projector` : null,
     rollCall: running && !isEarly && listAbsentSeats(sitting).length > 0 ? `${meetingPath(row.id)}/roll-call` : null,
     current: current && mayEditItem(current, reader) ? buildCurrentItem(sitting, current, reader) : null,
-    withheld: withheldItemsText(sitting.withheld, t),
+    withheld: formatWithheldItemsNote(sitting.withheld, t),
     items: items
       .filter(({state}) => state !== 'withdrawn')
       .map((item) => ({
@@ -100,17 +105,17 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
         title: item.secrecy === 'open' ? item.title : t('agenda.enclosed'),
         badge: agendaItemBadge(item.state, t),
         outcome: describeItemOutcome(sitting, item.id, t),
-        confirm: pendingConfirmationPath(sitting, item, unconfirmed),
+        confirm: findPendingMinutesConfirmationPath(sitting, item, unconfirmed),
         noted: mayOpen(item) && item !== current && !restricted.has(item.id) ? closeItemButton(item, 'noted', t) : null,
         open: mayOpen(item)
-          ? instantButton({action: `${agendaItemPath(item)}/opening`, label: t('room.openItem')}, t)
+          ? buildOneClickButton({action: `${agendaItemPath(item)}/opening`, label: t('room.openItem')}, t)
           : null,
       })),
     end: row.state === 'open' ? endMeetingButton(sitting, t) : null,
   }
 }
 
-const proceedingsNotice = (id: string, t: PersonalReader['t']) => ({
+const proceedingsNotice = (id: string, t: PageReaderWithActor['t']) => ({
   ...callout('info', t('proceedings.insteadOfRoom')),
   items: [{text: t('proceedings.title'), href: proceedingsPath(id)}],
 })
@@ -119,10 +124,11 @@ const proceedingsNotice = (id: string, t: PersonalReader['t']) => ({
  * Whether the user may edit this item. A chair who stands in for the secretary may edit only the items that concern the
  * secretary.
  */
-const mayEditItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ability, 'edit', agendaItemSubject, item)
+const mayEditItem = (item: AgendaItemTable, {ability}: PageReaderWithActor) =>
+  can(ability, 'edit', agendaItemSubject, item)
 
-const closeItemButton = (item: AgendaItemTable, as: 'noted' | 'deferred', t: PersonalReader['t']) =>
-  instantButton(
+const closeItemButton = (item: AgendaItemTable, as: 'noted' | 'deferred', t: PageReaderWithActor['t']) =>
+  buildOneClickButton(
     {
       action: `${agendaItemPath(item)}/closing`,
       label: t(as === 'noted' ? 'room.noted' : 'room.deferred'),
@@ -131,11 +137,13 @@ const closeItemButton = (item: AgendaItemTable, as: 'noted' | 'deferred', t: Per
     t,
   )
 
-const choosePresiderButton = (id: string, {id: memberId, name}: Seat, t: PersonalReader['t']) =>
-  instantButton({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
+const choosePresiderButton = (id: string, {id: memberId, name}: Seat, t: PageReaderWithActor['t']) =>
+  buildOneClickButton({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
 
-const startMeetingButtons = (id: string, holds: boolean, t: PersonalReader['t']) => ({
-  open: holds ? instantButton({action: `${meetingPath(id)}/opening`, label: t('room.open'), main: true}, t) : null,
+const startMeetingButtons = (id: string, holds: boolean, t: PageReaderWithActor['t']) => ({
+  open: holds
+    ? buildOneClickButton({action: `${meetingPath(id)}/opening`, label: t('room.open'), main: true}, t)
+    : null,
   fail: holds
     ? null
     : confirmButton(
@@ -149,7 +157,7 @@ const startMeetingButtons = (id: string, holds: boolean, t: PersonalReader['t'])
       ),
 })
 
-function endMeetingButton({row, items}: LiveMeeting, t: PersonalReader['t']) {
+function endMeetingButton({row, items}: LiveMeeting, t: PageReaderWithActor['t']) {
   const left = items.filter(isDeferredAtMeetingEnd).length
   return confirmButton(
     {
@@ -171,7 +179,7 @@ function buildMemberRow(
   seat: Seat,
   open: AgendaItemTable | null,
   running: boolean,
-  reader: PersonalReader,
+  reader: PageReaderWithActor,
 ) {
   const {t} = reader
   const {row, stays, recusals} = sitting
@@ -200,15 +208,17 @@ function buildMemberRow(
         ? t('room.since', {hour: formatClockTime(arrivedAt)})
         : t('room.fromTo', {from: formatClockTime(arrivedAt), to: formatClockTime(leftAt)}),
     ),
-    arrive: running && !now ? instantButton({action: `${path}/arrivals`, label: t('room.arrive'), hidden}, t) : null,
+    arrive:
+      running && !now ? buildOneClickButton({action: `${path}/arrivals`, label: t('room.arrive'), hidden}, t) : null,
     joinOnline:
       running && !now && row.electronic === 1
-        ? instantButton(
+        ? buildOneClickButton(
             {action: `${path}/arrivals`, label: t('room.joinOnline'), hidden: {...hidden, online: 'yes'}},
             t,
           )
         : null,
-    depart: running && now ? instantButton({action: `${path}/departures`, label: t('room.depart'), hidden}, t) : null,
+    depart:
+      running && now ? buildOneClickButton({action: `${path}/departures`, label: t('room.depart'), hidden}, t) : null,
     substitutes:
       running && !now && committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes
         ? `${path}/substitutes?member=${seat.id}`
@@ -216,7 +226,7 @@ function buildMemberRow(
   }
 }
 
-function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: PersonalReader) {
+function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: PageReaderWithActor) {
   const path = agendaItemPath(item)
   const out = sitting.recusals
     .filter((each) => each.itemId === item.id && isRecusalActive(each))
@@ -236,7 +246,9 @@ function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: Pers
     noted: closeItemButton(item, 'noted', t),
     deferred: closeItemButton(item, 'deferred', t),
     putBack:
-      item.state === 'open' ? instantButton({action: `${path}/opening/removal`, label: t('room.putBack')}, t) : null,
+      item.state === 'open'
+        ? buildOneClickButton({action: `${path}/opening/removal`, label: t('room.putBack')}, t)
+        : null,
     notes: buildNotesForm(item, t),
   }
 }
@@ -245,7 +257,7 @@ function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: Pers
  * Builds the form for an item's discussion notes. They are autosaved, and the button saves them in a browser without
  * JavaScript.
  */
-const buildNotesForm = (item: AgendaItemTable, t: PersonalReader['t']) => ({
+const buildNotesForm = (item: AgendaItemTable, t: PageReaderWithActor['t']) => ({
   action: `${agendaItemPath(item)}/discussion`,
   version: item.version,
   kept: item.discussion === null ? null : t('room.notesKept'),

@@ -4,18 +4,23 @@ import {type Ctx, field, formGroup, getPageReader, type Routes, show, withdrawal
 import {choice, optionalText, requiredTickedIds} from '#web/fields'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {listEarlierDiscussionNotes} from '../agenda/deferral.ts'
-import {possibleConflictsNotice} from '../agenda/item-members.ts'
-import {agendaItemForms, agendaItemRoute, type MeetingItem} from '../agenda/item-reading.ts'
+import {buildConflictOfInterestNotice} from '../agenda/item-members.ts'
+import {agendaItemRoute, createAgendaItemFormGroup, type MeetingItem} from '../agenda/item-reading.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {listMeetingReplies, type MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting, seatOptions} from '../meeting/meeting-reading.ts'
-import {minutesToConfirm} from '../minutes/minutes.store.ts'
+import {
+  buildMemberSelectOptions,
+  meetingCrumbs,
+  requireEditableMeeting,
+  requireVisibleMeeting,
+} from '../meeting/meeting-reading.ts'
+import {listMinutesToConfirm} from '../minutes/minutes.store.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {
   closeAgendaItem,
-  itemOpeningWithdrawal,
+  discussionStartWithdrawal,
   liftRecusal,
   openAgendaItem,
   recuseMember,
@@ -76,7 +81,9 @@ export function roomRoutes(router: Routes, deps: Deps): void {
     requireOpen: (row) => assertMeetingCanBeHeld(row, deps.clock.today()),
     fields: {memberIds: field.custom({kind: 'checkboxes', label: 'room.people'}, requiredTickedIds())},
     async widgets(row, _, {state}) {
-      return {memberIds: {options: seatOptions(listAbsentSeats(await loadLiveMeeting(deps, row, state.caller)))}}
+      return {
+        memberIds: {options: buildMemberSelectOptions(listAbsentSeats(await loadLiveMeeting(deps, row, state.caller)))},
+      }
     },
     run: (tx, {id}, {memberIds}) => recordMemberArrivals(tx, id, memberIds),
     flash: null,
@@ -89,7 +96,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
     },
     async widgets(row, _, {state}) {
       const {seats} = await loadLiveMeeting(deps, row, state.caller)
-      return {memberId: {options: seatOptions(seats.filter(({counts}) => counts))}}
+      return {memberId: {options: buildMemberSelectOptions(seats.filter(({counts}) => counts))}}
     },
     values: (_, {query}) => ({memberId: String(query.member ?? '')}),
     page: ({id}) => ({back: roomPath(id)}),
@@ -115,7 +122,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
   })
   form('itemPutBack', {
     postTo: `${agendaItemRoute}/opening/removal`,
-    ...withdrawalButton(deps, itemOpeningWithdrawal, 'item'),
+    ...withdrawalButton(deps, discussionStartWithdrawal, 'item'),
     flash: null,
   })
   form('itemClosed', {
@@ -129,7 +136,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {param}) => liftRecusal(tx, id, param('item'), param('recusal')),
   })
 
-  const itemForm = agendaItemForms(router, deps, 'room')
+  const itemForm = createAgendaItemFormGroup(router, deps, 'room')
   itemForm('notes', {
     path: `${agendaItemRoute}/discussion`,
     fields: {
@@ -159,7 +166,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
       const out = new Set(
         recusals.filter((each) => each.itemId === item.id && isRecusalActive(each)).map((each) => each.memberId),
       )
-      return {memberId: {options: seatOptions(seats.filter(({id, counts}) => counts && !out.has(id)))}}
+      return {memberId: {options: buildMemberSelectOptions(seats.filter(({id, counts}) => counts && !out.has(id)))}}
     },
     values: () => ({way: 'declared'}),
     lead: ({item}) => ({title: item.title}),
@@ -177,11 +184,11 @@ async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
   const room = {
     sitting,
     replies: await listMeetingReplies(deps.db, row.id),
-    unconfirmed: await minutesToConfirm(deps.db, reader.ability, sitting.items),
+    unconfirmed: await listMinutesToConfirm(deps.db, reader.ability, sitting.items),
     restricted: await findRestrictedItemIds(deps.db, row),
   }
   const current = findDisplayedItem(sitting, room.restricted)
-  const tied = current ? await possibleConflictsNotice(deps, sitting, current, reader) : null
+  const tied = current ? await buildConflictOfInterestNotice(deps, sitting, current, reader) : null
   const earlierNotes = current ? await listEarlierDiscussionNotes(deps.db, current, reader) : []
   show(ctx, deps, 'committee/room/show', {...roomPage(room, reader), tied, earlierNotes})
 }

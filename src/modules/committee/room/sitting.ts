@@ -86,12 +86,12 @@ export function listParticipants({seats, stays}: RoomAttendance, recusals: reado
 
 type ClosedItem = Pick<AgendaItemTable, 'id' | 'closedAt' | 'absentees'>
 
-export const statedAbsentees = ({absentees}: Pick<AgendaItemTable, 'absentees'>): string[] | null =>
+export const parseItemAbsenteeIds = ({absentees}: Pick<AgendaItemTable, 'absentees'>): string[] | null =>
   absentees ? readJson(absentees) : null
 
 /** Returns the attendance during an item: as the secretary stated it, or else as it was when the item was closed. */
 export function attendanceDuringItem<R extends RoomAttendance>(room: R, item: ClosedItem): R {
-  const absentees = statedAbsentees(item)
+  const absentees = parseItemAbsenteeIds(item)
   if (absentees === null) return item.closedAt === null ? room : attendanceAt(room, item.closedAt)
   const stays = room.stays.filter(({memberId}) => !absentees.includes(memberId))
   return {...room, stays: stays.map((stay) => ({...stay, leftAt: null}))}
@@ -111,7 +111,7 @@ export const listClosedItemParticipants = (
       )
 
 /** The items that the meeting took up, in the order in which it took them. */
-export function inDiscussionOrder<Item extends Pick<AgendaItemTable, 'openedAt' | 'orderTaken'>>(
+export function sortByDiscussionOrder<Item extends Pick<AgendaItemTable, 'openedAt' | 'orderTaken'>>(
   items: readonly Item[],
 ) {
   const place = ({orderTaken}: Item) => orderTaken ?? Number.MAX_SAFE_INTEGER
@@ -151,12 +151,12 @@ type MeetingProceedings = RoomAttendance & {
 }
 
 /** Who presided when the meeting began. */
-export function openingPresider(meeting: MeetingProceedings): Seat | null {
+export function findPresiderAtMeetingStart(meeting: MeetingProceedings): Seat | null {
   const participants = listParticipants(attendanceAt(meeting, meeting.row.openedAt ?? ''), [])
   const hasRecusal = (id: string) => meeting.recusals.some((each) => each.itemId === id && isRecusalActive(each))
   // When a meeting is recorded live, each election of a presiding member overwrites the previous one on the meeting's
   // row. The member who presided at the start is therefore read from the first agenda item discussed.
-  const first = inDiscussionOrder(meeting.items).find(
+  const first = sortByDiscussionOrder(meeting.items).find(
     ({id, presiderId, absentees}) => presiderId && !absentees && !hasRecusal(id),
   )
   return findPresider(participants, first ?? meeting.row)
@@ -192,7 +192,7 @@ export const isDeferredAtMeetingEnd = ({
  * discussion, or else the next one waiting. A waiting item is not marked as discussed until something is recorded for
  * it, so the minutes never report an item that the meeting did not reach.
  */
-export function agendaProgress(
+export function findLastAndCurrentItemIds(
   meeting: Pick<MeetingTable, 'state'>,
   agenda: readonly Pick<AgendaItemTable, 'id' | 'state' | 'closedAt'>[],
 ): {lastId: string | null; currentId: string | null} {

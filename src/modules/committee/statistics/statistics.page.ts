@@ -2,7 +2,7 @@
 // per row.
 
 import type {Translate} from '#core'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {type PageReader, pageHead} from '#web'
 import {committeePath, committeesPath} from '../committee/committee.ts'
@@ -173,7 +173,7 @@ export function statisticsPage(read: CommitteeStatisticsData, reader: PageReader
 }
 
 /** Builds the printed statistics. The document is always in Thai, so `reader` must have a Thai translator. */
-export const statisticsDocument = (read: CommitteeStatisticsData, reader: PageReader) => ({
+export const buildPrintedCommitteeStatistics = (read: CommitteeStatisticsData, reader: PageReader) => ({
   title: `${reader.t('committeeStatistics.title')} ${read.committee.name}`,
   crumbs: [],
   back: `${statisticsPath(read.committee.id)}?year=${read.year}`,
@@ -190,7 +190,7 @@ export function statisticsSheet(read: CommitteeStatisticsData, reader: PageReade
       cells.flatMap(({column, value}) => (value === null ? [] : [[table.title, first?.text ?? '', column, value]])),
     ),
   )
-  async function* written(): AsyncGenerator<WrittenCell[], undefined> {
+  async function* written(): AsyncGenerator<ExportCellValue[], undefined> {
     yield* rows
   }
   return {

@@ -9,8 +9,13 @@ import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {listCommitteeSeats, resolveSeatHolders} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {type CommitteeStatisticsData, statisticsDocument, statisticsPage, statisticsSheet} from './statistics.page.ts'
-import {loadCommitteeYear, meetingRecordSource, yearsOfMeetings} from './statistics.store.ts'
+import {
+  buildPrintedCommitteeStatistics,
+  type CommitteeStatisticsData,
+  statisticsPage,
+  statisticsSheet,
+} from './statistics.page.ts'
+import {earliestMeetingDatesSource, loadCommitteeYear, yearsOfMeetings} from './statistics.store.ts'
 import {countMemberAttendance, statisticsPath} from './statistics.ts'
 
 const statisticsRoute = statisticsPath(':id')
@@ -25,7 +30,7 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(`${statisticsRoute}/print`, async (ctx) => {
     const reader = {...getPageReader(ctx, deps), lang: 'th' as const, t: translator('th')}
     const read = await readStatistics(ctx, deps, reader.t)
-    await showDocument(ctx, deps, 'committee/statistics/print', statisticsDocument(read, reader))
+    await showDocument(ctx, deps, 'committee/statistics/print', buildPrintedCommitteeStatistics(read, reader))
   })
 }
 
@@ -63,7 +68,7 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
     until: dayFromParts(year - buddhistOffset, 12, 31),
     today,
   }
-  const unrecorded = (await findUnrecordedPeriod(deps.db, meetingRecordSource, period, t))?.text ?? null
+  const unrecorded = (await findUnrecordedPeriod(deps.db, earliestMeetingDatesSource, period, t))?.text ?? null
   return {
     committee,
     year,

@@ -1,6 +1,6 @@
 // Reads what happened in a committee's year, as far as the reader may see it, in a fixed number of queries.
 import {type Ability, type Reader, visible} from '#core'
-import {listEarliestDates, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 
 type Year = {committeeId: string; year: number}
 
@@ -67,7 +67,7 @@ export async function loadCommitteeYear(db: Reader, ability: Ability, {committee
 
 export type CommitteeYearData = Awaited<ReturnType<typeof loadCommitteeYear>>
 
-export const meetingRecordSource: RecordSource = {
+export const earliestMeetingDatesSource: RecordKeepingStartSource = {
   setting: 'records.committee',
   firstDays: (db) => listEarliestDates(db.selectFrom('meeting'), 'heldOn'),
 }

@@ -1,7 +1,7 @@
 // Calendar duties: obligations that recur in fixed periods. Every period is checked, even if no one has created a
 // record for it.
 import type {Action, Deps, Permissions, Reader} from '#core'
-import type {Bilingual, Facts, ResolvingForm, ResolvingFormContext, Subject} from '#core/rules'
+import type {Bilingual, Facts, FormToFixBreach, FormToFixBreachContext, Subject} from '#core/rules'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
 
 declare module '#core/rules' {
@@ -24,7 +24,7 @@ declare module '#core/rules' {
  * contains its `fiscalYear` or `day`. If both `day` and `forYear` are set, it belongs to the fiscal year `forYear`
  * instead. `id` identifies the page that shows the record.
  */
-export type DutyRow = {id: string} & ({fiscalYear: number} | {day: Day | null; forYear?: number | null})
+export type CalendarDutyRecord = {id: string} & ({fiscalYear: number} | {day: Day | null; forYear?: number | null})
 
 export type DutyPeriod = ReturnType<typeof dutyPeriodOnDate>
 
@@ -40,7 +40,7 @@ export type DutyPeriodData<Row> = DutyPeriod & {
   day: Day
 }
 
-export type CalendarDuty<Row = DutyRow> = {
+export type CalendarDuty<Row = CalendarDutyRecord> = {
   rule: string
   /** The length of a period in months. The default is the whole fiscal year. */
   months?: 1 | 3 | 6
@@ -66,7 +66,7 @@ export type CalendarDuty<Row = DutyRow> = {
    * Returns the form in which a user can fulfil the duty for a period, or fix its breach. The default is the page given
    * by `href`.
    */
-  form?(period: DutyPeriod, fact: string, context: ResolvingFormContext): ResolvingForm | Promise<ResolvingForm>
+  form?(period: DutyPeriod, fact: string, context: FormToFixBreachContext): FormToFixBreach | Promise<FormToFixBreach>
   /**
    * Returns the path of an existing record, to which the task then links. Null if the module has its own task for such
    * a record.
@@ -95,12 +95,12 @@ export const dutyPeriodId = (ownerId: string, startsOn: Day): string =>
 export const dutyPeriodFromId = (duty: CalendarDuty, id: string) =>
   dutyPeriodOnDate(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
 
-export function dutyRowDate(row: DutyRow): Day | null {
+export function dutyRowDate(row: CalendarDutyRecord): Day | null {
   if (!('day' in row)) return fiscalYearStart(row.fiscalYear)
   return row.day && row.forYear ? fiscalYearStart(row.forYear) : row.day
 }
 
-export function isRowInPeriod({startsOn, endsOn}: DutyPeriod, row: DutyRow): boolean {
+export function isRowInPeriod({startsOn, endsOn}: DutyPeriod, row: CalendarDutyRecord): boolean {
   const day = dutyRowDate(row)
   return day !== null && startsOn <= day && day <= endsOn
 }
@@ -109,7 +109,7 @@ export function isRowInPeriod({startsOn, endsOn}: DutyPeriod, row: DutyRow): boo
  * Declares the data that the compliance rules need for a duty that is fulfilled by doing one thing, such as a yearly
  * review: the date from which the deadline is calculated, and the date on which the duty was performed.
  */
-export const singleActSubject = (name: string, label: Bilingual): Subject => ({
+export const defineOneStepDutySubject = (name: string, label: Bilingual): Subject => ({
   name,
   label,
   facts: {

@@ -3,7 +3,7 @@ import {translator} from '#core'
 import type {Occurrence} from '#core/rules'
 import {addDays, type Day, daysBetween} from '#thai'
 
-export type IntervalAct = {
+export type IntervalDutyCompletion = {
   day: Day
   /** The ID of the record that shows the duty was performed, used to build the URL of its correction form. */
   id?: string
@@ -18,7 +18,7 @@ export type IntervalDuty = {
   /** The date from which the first interval counts. */
   startsOn: Day
   /** The occasions on which the duty was performed, in any order. */
-  acts: readonly IntervalAct[]
+  acts: readonly IntervalDutyCompletion[]
   /** The date on which the duty ended, such as the closure of a finding. */
   endedOn: Day | null
   today: Day
@@ -35,7 +35,7 @@ export type IntervalDuty = {
  * One interval of a repeating duty. `act` is the occasion on which the duty was performed for this interval, or null if
  * it has not been performed yet.
  */
-type Interval = {countsFrom: Day; act: IntervalAct | null}
+type Interval = {countsFrom: Day; act: IntervalDutyCompletion | null}
 
 export type IntervalOccurrence = Occurrence & Interval
 
@@ -51,7 +51,7 @@ const maxSkipped = 100
  * the oldest overdue interval, or else to the current one. The next interval starts on the follow-up's date. Skipping
  * one interval therefore makes only one follow-up late, not all later ones.
  */
-export function intervalOccurrences(duty: IntervalDuty): IntervalOccurrence[] {
+export function listDutyIntervals(duty: IntervalDuty): IntervalOccurrence[] {
   const {startsOn, endedOn, today} = duty
   const hasEnded = endedOn !== null && endedOn <= today
   const lastDay = hasEnded ? endedOn : today
@@ -75,7 +75,7 @@ export function intervalOccurrences(duty: IntervalDuty): IntervalOccurrence[] {
   }
   const {skipped, running} = intervalsUntil(duty, countsFrom, lastDay)
   const occurrences = [...intervals, ...skipped, ...(hasEnded ? [] : [running])].map((interval, index) => ({
-    ...numberedOccurrence(index + 1),
+    ...buildNumberedOccurrenceLabel(index + 1),
     ...withFacts(interval),
     hasLapsed: hasEnded,
   }))
@@ -88,7 +88,7 @@ export function intervalOccurrences(duty: IntervalDuty): IntervalOccurrence[] {
 const withFacts = ({countsFrom, act}: Interval) => ({countsFrom, act, facts: {countsFrom, doneOn: act?.day ?? null}})
 
 /** Whether the duty was performed by the deadline of the interval that the user chose for it. */
-function meetsNamedDeadline({deadlineAfter}: IntervalDuty, {day, roundCountsFrom}: IntervalAct): boolean {
+function meetsNamedDeadline({deadlineAfter}: IntervalDuty, {day, roundCountsFrom}: IntervalDutyCompletion): boolean {
   if (!roundCountsFrom) return false
   return day <= roundCountsFrom || day <= (deadlineAfter(roundCountsFrom) ?? roundCountsFrom)
 }
@@ -99,7 +99,7 @@ function meetsNamedDeadline({deadlineAfter}: IntervalDuty, {day, roundCountsFrom
  * In that case, an on-time performance is credited to the current interval, and a late one to the unfulfilled interval
  * whose start is nearest to the chosen one.
  */
-function findAnsweredOverdue(duty: IntervalDuty, intervals: readonly Interval[], act: IntervalAct) {
+function findAnsweredOverdue(duty: IntervalDuty, intervals: readonly Interval[], act: IntervalDutyCompletion) {
   const open = intervals.filter((interval) => interval.act === null)
   const {roundCountsFrom} = act
   if (!roundCountsFrom) return open[0]
@@ -127,7 +127,7 @@ function intervalsUntil({deadlineAfter, recordsBeginOn}: IntervalDuty, from: Day
 }
 
 /** Builds the key and display name for the nth repetition of a duty. */
-export const numberedOccurrence = (number: number): Pick<Occurrence, 'key' | 'name'> => ({
+export const buildNumberedOccurrenceLabel = (number: number): Pick<Occurrence, 'key' | 'name'> => ({
   key: String(number),
   name: translator('th')('calendarDuty.numbered', {number}),
 })

@@ -25,7 +25,7 @@ const monthsAhead = 3
  * Returns how many days before its due date a duty appears on the Today page: ten for each month of its period, and at
  * most 60.
  */
-export const dutyLeadDays = (months = 12) => Math.min(10 * months, 60)
+export const calculateDutyReminderDays = (months = 12) => Math.min(10 * months, 60)
 
 const periodKeys: Record<number, string> = {1: 'calendarDuty.month', 3: 'calendarDuty.quarter', 6: 'calendarDuty.half'}
 
@@ -82,7 +82,7 @@ export async function listDutyPeriodsToCheck(
 
   async function isOwed({openedOn, closedOn}: (typeof owners)[number], {startsOn}: DutyPeriod, dueOn: Day | null) {
     if (dueOn === null || dueOn < beginsOn) return false
-    if (startsOn > day && dueOn > startsOn && dueOn > addDays(day, dutyLeadDays(duty.months))) return false
+    if (startsOn > day && dueOn > startsOn && dueOn > addDays(day, calculateDutyReminderDays(duty.months))) return false
     if ((openedOn && (openedOn > startsOn || openedOn > dueOn)) || (closedOn && closedOn <= dueOn)) return false
     return dueOn >= day || !(await listDisabledModules(db, dueOn)).some((name) => name === module?.name)
   }

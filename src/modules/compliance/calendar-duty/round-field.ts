@@ -12,7 +12,7 @@ export type DutyRound = IntervalOccurrence & {dueOn: Day | null}
  * The field that selects a round of a recurring duty. Forms must name it `roundCountsFrom`. Its value is the date from
  * which the chosen round counts.
  */
-export const roundField = field.custom<Day | null>(
+export const dutyRoundField = field.custom<Day | null>(
   {
     kind: 'select',
     label: 'calendarDuty.round.label',
@@ -35,7 +35,7 @@ const unansweredRounds = (rounds: readonly DutyRound[]) => rounds.filter(({act, 
  * @param stored when correcting an entry, the start date of the round chosen before. It stays selectable even if no
  * round starts on that date any more.
  */
-export function roundWidget(rounds: readonly DutyRound[], t: Translate, stored: Day | null = null) {
+export function buildDutyRoundSelect(rounds: readonly DutyRound[], t: Translate, stored: Day | null = null) {
   const options = unansweredRounds(rounds).map(({key, countsFrom, dueOn}) => ({
     value: countsFrom,
     label: t('calendarDuty.round.option', {number: key, day: dueOn ?? ''}),
@@ -46,10 +46,10 @@ export function roundWidget(rounds: readonly DutyRound[], t: Translate, stored: 
 }
 
 /** Adds the number of a duty's round to a form's path, so that the form opens with that round selected. */
-export const roundFormPath = (path: string, occurrence: string): string => withQuery(path, {round: occurrence})
+export const addDutyRoundToPath = (path: string, occurrence: string): string => withQuery(path, {round: occurrence})
 
 /** Preselects the round that the query parameter `round` names, if that round is still unanswered. */
-export function suggestLinkedRound(rounds: readonly DutyRound[], ctx: Ctx) {
+export function preselectDutyRoundFromQuery(rounds: readonly DutyRound[], ctx: Ctx) {
   const {round} = parseQueryParams(ctx)
   return {roundCountsFrom: unansweredRounds(rounds).find(({key}) => key === round)?.countsFrom ?? null}
 }

@@ -1,6 +1,6 @@
 import {type Action, can, type Permissions} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {type CalendarDuty, type DutyRow, dutyPeriodFromId} from './calendar-duty.ts'
+import {type CalendarDuty, type CalendarDutyRecord, dutyPeriodFromId} from './calendar-duty.ts'
 import {listDutyPeriodsToCheck} from './periods.ts'
 
 /**
@@ -11,7 +11,7 @@ import {listDutyPeriodsToCheck} from './periods.ts'
 type DutySubjectOptions<S extends keyof Permissions> = Pick<RuleSubject, 'subject' | 'leaves'> &
   Required<Pick<RuleSubject, 'keeper'>> & {name?: string; record: S; action: Action<S>; hears?: readonly string[]}
 
-export function defineCalendarDuty<Row extends DutyRow, S extends keyof Permissions>(
+export function defineCalendarDuty<Row extends CalendarDutyRecord, S extends keyof Permissions>(
   duty: CalendarDuty<Row> & DutySubjectOptions<S>,
 ): RuleSubject {
   const {name, record, keeper, leaves = [], hears = []} = duty

@@ -1,12 +1,12 @@
 import {type Caller, can, type Deps, hasRole, listEnabledModules} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, addYears} from '#thai'
-import {loadFollowUpMarks} from '../follow-up/follow-up.store.ts'
+import {loadFollowUpStatusLookup} from '../follow-up/follow-up.store.ts'
 import {isPastBreach} from '../result.ts'
 import {listPermittedDuties} from '../rule-subject.ts'
 import {listOpenDutyPeriods} from './calendar-duty.store.ts'
 import {dutyPeriodFromId, dutyPeriodOnDate, isRowInPeriod} from './calendar-duty.ts'
-import {dutyLeadDays, dutyPeriodName} from './periods.ts'
+import {calculateDutyReminderDays, dutyPeriodName} from './periods.ts'
 
 /**
  * Lists the open calendar duties that the user may carry out. A duty stays listed until it is done, has an exception,
@@ -21,9 +21,9 @@ export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Tas
   const subjects = own.map(({subject}) => subject.name)
   const rules = own.map(({work}) => work.rule)
   const results = (
-    await listOpenDutyPeriods(db, subjects, rules, addYears(today, -1), addDays(today, dutyLeadDays()))
+    await listOpenDutyPeriods(db, subjects, rules, addYears(today, -1), addDays(today, calculateDutyReminderDays()))
   ).filter((result) => !isPastBreach(result))
-  const marks = await loadFollowUpMarks(
+  const marks = await loadFollowUpStatusLookup(
     db,
     results.filter(({outcome}) => outcome === 'breached'),
     today,
@@ -34,7 +34,7 @@ export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Tas
     if (!found || !unitId || marks(result).exceptedUntil) return []
     const {duty, work, record, yearsWork, keeper} = found
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
-    if (dueOn === null || dueOn > addDays(today, dutyLeadDays(duty?.months))) return []
+    if (dueOn === null || dueOn > addDays(today, calculateDutyReminderDays(duty?.months))) return []
     // `hasCalendarEntry` avoids a duplicate: a user in the role responsible for the duty already sees upcoming legal
     // deadlines in the calendar.
     const due = {

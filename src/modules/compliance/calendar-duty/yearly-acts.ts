@@ -9,14 +9,14 @@ import type {DutyPeriodData} from './calendar-duty.ts'
  * One performance of a yearly duty, such as a training or a review. `forYear` is the fiscal year that the user said it
  * was for, or null if the user gave none.
  */
-export type YearlyAct = {day: Day; forYear: number | null}
+export type YearlyDutyCompletion = {day: Day; forYear: number | null}
 
 /**
  * Groups the performances of a yearly duty by the fiscal year that each is credited to, in date order. If the user gave
  * no year, a performance is credited to the year of its date. Only if that year is already fulfilled does it make up
  * for the oldest unfulfilled year in `owedYears`. One skipped year therefore does not make all later years late.
  */
-export function allocateActsToYears<Act extends YearlyAct>(
+export function groupCompletionsByFiscalYear<Act extends YearlyDutyCompletion>(
   acts: readonly Act[],
   owedYears: readonly number[],
   isFulfilled: (acts: readonly Act[], year: number) => boolean = ({length}) => length > 0,
@@ -36,7 +36,7 @@ export function allocateActsToYears<Act extends YearlyAct>(
 export const fiscalYearsBetween = (first: Day, last: Day): number[] =>
   Array.from({length: fiscalYearOf(last) - fiscalYearOf(first) + 1}, (_, index) => fiscalYearOf(first) + index)
 
-export type YearlyRecords = {acts: readonly YearlyAct[]; recordsBeginOn: Day | null; today: Day}
+export type YearlyRecords = {acts: readonly YearlyDutyCompletion[]; recordsBeginOn: Day | null; today: Day}
 
 /**
  * Whether a past year's duty may have been performed before the office began keeping records in Mukda, so that a
@@ -49,7 +49,7 @@ export function mayPredateRecords({acts, recordsBeginOn, today}: YearlyRecords, 
   return !hasActBefore(acts, year)
 }
 
-const hasActBefore = (acts: readonly YearlyAct[], year: number): boolean =>
+const hasActBefore = (acts: readonly YearlyDutyCompletion[], year: number): boolean =>
   acts.some(({day}) => day < fiscalYearStart(year))
 
 /**
@@ -59,9 +59,9 @@ const hasActBefore = (acts: readonly YearlyAct[], year: number): boolean =>
  * performance may predate the office's records, the deadline runs from the day before the records begin. Catching up on
  * a missed year therefore never moves a deadline.
  */
-export function yearlyDutyDates(records: YearlyRecords, owedYears: readonly number[]) {
+export function createYearlyDutyDateLookup(records: YearlyRecords, owedYears: readonly number[]) {
   const {acts, recordsBeginOn} = records
-  const byYear = allocateActsToYears(
+  const byYear = groupCompletionsByFiscalYear(
     acts,
     owedYears.filter((year) => !mayPredateRecords(records, year)),
   )
@@ -84,17 +84,22 @@ const doneActs = <Row extends ActRow>(rows: readonly Row[]) =>
  * Builds the dates that the compliance rules check for a yearly duty whose deadline runs from its performance in the
  * previous year.
  */
-export function factsSincePreviousAct({rows, beginsOn, day, fiscalYear}: DutyPeriodData<ActRow & {id: string}>): Facts {
+export function buildRollingYearlyDutyFacts({
+  rows,
+  beginsOn,
+  day,
+  fiscalYear,
+}: DutyPeriodData<ActRow & {id: string}>): Facts {
   const records = {acts: doneActs(rows), recordsBeginOn: beginsOn, today: day}
-  return yearlyDutyDates(records, fiscalYearsBetween(beginsOn, day))(fiscalYear)
+  return createYearlyDutyDateLookup(records, fiscalYearsBetween(beginsOn, day))(fiscalYear)
 }
 
 /**
  * Builds the dates that the compliance rules check for a duty that may be performed at any time within each fiscal
  * year.
  */
-export const factsOncePerYear = (period: DutyPeriodData<ActRow & {id: string}>): Facts => ({
-  ...factsSincePreviousAct(period),
+export const buildOncePerFiscalYearFacts = (period: DutyPeriodData<ActRow & {id: string}>): Facts => ({
+  ...buildRollingYearlyDutyFacts(period),
   countsFrom: addDays(period.startsOn, -1),
 })
 
@@ -102,11 +107,11 @@ export const factsOncePerYear = (period: DutyPeriodData<ActRow & {id: string}>):
  * Finds the earliest record that fulfils a yearly duty for this fiscal year. If the duty is reported as late, the user
  * is sent to that record's correction form.
  */
-export const findActForYear = <Row extends ActRow>(rows: readonly Row[], year: number): Row | undefined =>
-  allocateActsToYears(doneActs(rows), [year]).get(year)?.[0]?.row
+export const findDutyCompletionForYear = <Row extends ActRow>(rows: readonly Row[], year: number): Row | undefined =>
+  groupCompletionsByFiscalYear(doneActs(rows), [year]).get(year)?.[0]?.row
 
 /** Builds the key and display name under which one fiscal year of a yearly duty appears in compliance results. */
-export const yearOccurrence = (year: number): Pick<Occurrence, 'key' | 'name'> => ({
+export const buildYearOccurrenceLabel = (year: number): Pick<Occurrence, 'key' | 'name'> => ({
   key: String(year),
   name: translator('th')('calendarDuty.year', {year: String(year)}),
 })

@@ -5,19 +5,19 @@ import {readOneRule} from '#core/rules/engine'
 import {forbidden, invalid, newId, notFound} from '#lib'
 import {addYears, type Day} from '#thai'
 import {type Ctx, formGroup, type Input, pageHead, type Routes, show, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {compliancePaths} from '../addresses.ts'
-import {shippedCatalogue} from '../catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '../catalogue.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import {draftRuleChange} from './change.actions.ts'
-import {addRuleFields, importRuleFields} from './change.fields.ts'
+import {buildNewRuleFields, importRuleFields} from './change.fields.ts'
 import {ruleChangesCrumbs} from './change.page.ts'
 import {
   buildRuleFromPattern,
-  dateFacts,
   isDatePattern,
-  listRuleRestrictions,
+  listDateFacts,
+  listRuleScopeOptions,
   listTestableFacts,
   rulePatterns,
   subjectSupportsPattern,
@@ -25,9 +25,9 @@ import {
 import {findFailingCases, parseUploadedRule} from './rule-files.ts'
 import {
   captureSubmittedForm,
-  findRuleKeeperRole,
+  createCanEditRulesPredicate,
+  findRoleResponsibleForRules,
   loadCopiedDraftValues,
-  loadRuleEditCheck,
   requireRuleEditor,
   toBilingualRuleWording,
 } from './rule-ownership.ts'
@@ -51,7 +51,7 @@ async function chosenPattern(ctx: Ctx, deps: Deps) {
 }
 
 type ChosenPattern = Awaited<ReturnType<typeof chosenPattern>>
-type NewRuleInput = Input<ReturnType<typeof addRuleFields>>
+type NewRuleInput = Input<ReturnType<typeof buildNewRuleFields>>
 
 function buildRuleFiles({subject, pattern}: ChosenPattern, input: NewRuleInput, today: Day) {
   const {authority, severity, instrument, clause} = input
@@ -72,7 +72,7 @@ function validateNewRule(
   {severity, clause, scans, fact, since, limit = 0}: Partial<NewRuleInput>,
   {subject}: ChosenPattern,
 ) {
-  const wrong = (name: string, key: string) => problemAt(name, `ruleChange.problem.${key}`)
+  const wrong = (name: string, key: string) => buildFieldError(name, `ruleChange.problem.${key}`)
   return [
     fact && fact === since ? wrong('since', 'sameFact') : [],
     subject.facts[fact ?? '']?.type === 'int' && !Number.isInteger(limit) ? wrong('limit', 'whole') : [],
@@ -91,23 +91,23 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
   form('add', {
     path: `${newPath}/:subject/:pattern`,
     load: (ctx: Ctx) => chosenPattern(ctx, deps),
-    fields: addRuleFields({name: '', label: {th: '', en: ''}, facts: {}}, 'within'),
+    fields: buildNewRuleFields({name: '', label: {th: '', en: ''}, facts: {}}, 'within'),
     adapt: ({subject, pattern}) => ({
-      ...addRuleFields(subject, pattern),
-      ...((pattern === 'every' || dateFacts(subject).length === 0) && {since: null}),
-      ...(listRuleRestrictions(subject).length === 0 && {only: null}),
+      ...buildNewRuleFields(subject, pattern),
+      ...((pattern === 'every' || listDateFacts(subject).length === 0) && {since: null}),
+      ...(listRuleScopeOptions(subject).length === 0 && {only: null}),
     }),
     widgets({subject, pattern}, _, {state: {lang}}) {
       const optionsOf = (facts: [string, Fact][]) => ({
         options: facts.map(([value, {label}]) => ({value, label: label[lang]})),
       })
-      const only = listRuleRestrictions(subject).map(({key, fact, value}) => ({
+      const only = listRuleScopeOptions(subject).map(({key, fact, value}) => ({
         value: key,
         label: `${fact.label[lang]} · ${formatFactValue(value, lang, fact)}`,
       }))
       return {
         fact: optionsOf(listTestableFacts(subject, pattern)),
-        since: optionsOf(dateFacts(subject)),
+        since: optionsOf(listDateFacts(subject)),
         only: {options: only},
       }
     },
@@ -119,7 +119,7 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
     check: validateNewRule,
     async run(tx, chosen, input, {ctx}) {
       const {file, cases} = buildRuleFiles(chosen, input, tx.today)
-      const shipped = shippedCatalogue(deps)
+      const shipped = loadBuiltInRuleCatalogue(deps)
       const failed = await findFailingCases(shipped, readOneRule(shipped, file.id, file, cases), translatorFor(ctx))
       const fieldOf = (at: number) =>
         input.examples[at]
@@ -143,10 +143,17 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
     load: (ctx: Ctx) => listEligibleSubjects(ctx, deps),
     fields: importRuleFields,
     async run(tx, subjects, {files, reason}, {ctx}) {
-      const {id, file, cases, subject} = await parseUploadedRule(shippedCatalogue(deps), files, translatorFor(ctx))
+      const {id, file, cases, subject} = await parseUploadedRule(
+        loadBuiltInRuleCatalogue(deps),
+        files,
+        translatorFor(ctx),
+      )
       if (!subjects.some(({name}) => name === subject.name))
-        throw invalid([problemAt('files', 'ruleChange.problem.subject')])
-      const ownership = {unitId: (await findRootUnitId(tx.db)) ?? '', keeper: findRuleKeeperRole(deps, subject.name)}
+        throw invalid([buildFieldError('files', 'ruleChange.problem.subject')])
+      const ownership = {
+        unitId: (await findRootUnitId(tx.db)) ?? '',
+        keeper: findRoleResponsibleForRules(deps, subject.name),
+      }
       return draftRuleChange(tx, deps, {
         ...ownership,
         ruleId: id,
@@ -164,7 +171,7 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
 async function showPatterns(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const subjects = listEligibleSubjects(ctx, deps)
-  const canEditRules = await loadRuleEditCheck(ctx, deps)
+  const canEditRules = await createCanEditRulesPredicate(ctx, deps)
   const items = subjects
     .filter(({name}) => canEditRules(name))
     .map((subject) => ({

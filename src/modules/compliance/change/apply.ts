@@ -5,9 +5,9 @@ import {
   type Catalogue,
   computeJsonFingerprint,
   conditionsFingerprint,
-  equivalentEditions,
-  evaluateByClosures,
-  isPracticeDeparture,
+  equivalentRuleFingerprints,
+  evaluateCompiledRule,
+  isBreachOfPracticeOnly,
   listRulePeriods,
   readOneRule,
   upgradeRuleFile,
@@ -26,7 +26,7 @@ export type OfficeCatalogue = Catalogue & {
 }
 
 /** Returns a fingerprint of a shipped rule's logic and citation. A change of wording does not affect it. */
-export const shippedFingerprint = (rule: Rule | undefined): string | null =>
+export const hashBuiltInRule = (rule: Rule | undefined): string | null =>
   rule
     ? computeJsonFingerprint([
         rule.versions.map(({fingerprint, to}) => [fingerprint, to]),
@@ -37,8 +37,8 @@ export const shippedFingerprint = (rule: Rule | undefined): string | null =>
 
 /** Whether the shipped rule's logic or citation has changed since the office made this change. */
 export function hasShippedRuleChanged(shipped: Rule | undefined, change: AppliedRuleChange): boolean {
-  const fingerprints = [change.shippedFingerprint, shippedFingerprint(shipped)]
-  const equivalent = equivalentEditions[change.ruleId] ?? []
+  const fingerprints = [change.shippedFingerprint, hashBuiltInRule(shipped)]
+  const equivalent = equivalentRuleFingerprints[change.ruleId] ?? []
   return fingerprints[0] !== fingerprints[1] && !fingerprints.every((each) => equivalent.includes(each ?? ''))
 }
 
@@ -209,12 +209,12 @@ function withUpdatedCases(rule: Rule): Rule {
   const cases = rule.cases.map((one): RuleCase => {
     const snapshot = snapshotFacts(rule.subject, one.facts as Facts, one.asOf, shippedCalendar())
     if (!snapshot) return one
-    const found = evaluateByClosures(rule, periods, snapshot)
+    const found = evaluateCompiledRule(rule, periods, snapshot)
     const actual = {
       expect: found.outcome,
       dueOn: found.dueOn,
       nextOn: found.nextOn,
-      missed: isPracticeDeparture(rule, found),
+      missed: isBreachOfPracticeOnly(rule, found),
     }
     const holds = Object.entries(actual).every(([name, value]) => [undefined, value].includes(Reflect.get(one, name)))
     return holds ? one : {...one, ...actual, name: one.name.replace(changedOutcomeSuffix, '') + changedOutcomeSuffix}

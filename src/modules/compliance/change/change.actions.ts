@@ -13,21 +13,27 @@ import {scanKinds} from '#services/from-paper'
 import {scheduleJob} from '#services/jobs'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {depsForChangeImpact, shippedCatalogue} from '../catalogue.ts'
+import {loadBuiltInRuleCatalogue, withRulesForImpactPreview} from '../catalogue.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'
 import {findOfficialOfResult, isSecretResult} from '../follow-up/record.store.ts'
-import {unitNames} from '../result-list.store.ts'
+import {loadUnitNamesById} from '../result-list.store.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
-import {visibleResults} from '../visible-results.store.ts'
-import {applyRuleChanges, shippedFingerprint} from './apply.ts'
-import {changesOfRule, deleteChangeImpact, impactCounts, impactIds, ruleChanges} from './change.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {applyRuleChanges, hashBuiltInRule} from './apply.ts'
+import {
+  changesOfRule,
+  countRuleChangeImpactByOutcome,
+  deleteChangeImpact,
+  listRuleChangeImpactIds,
+  ruleChanges,
+} from './change.store.ts'
 import {
   type BreachRemovedByChange,
-  impactJob,
   isRetroactiveChange,
   isRuleChangeOpen,
   parseChangeSummary,
   type RuleEdit,
+  ruleChangeImpactJobName,
   ruleChangeMatter,
   withoutRevokedChanges,
 } from './change.ts'
@@ -58,7 +64,7 @@ export async function draftRuleChange(tx: Tx, deps: Deps, draft: Draft): Promise
   const earlier = await changesOfRule(tx.db, ruleId)
   if (earlier.some(isRuleChangeOpen)) throw conflict('ruleChange.problem.open')
   const latest = withoutRevokedChanges(earlier).at(-1)
-  const shipped = shippedCatalogue(deps)
+  const shipped = loadBuiltInRuleCatalogue(deps)
   const day = fromDay > tx.today ? fromDay : tx.today
   const before = applyRuleChanges(shipped, earlier, day).rules.get(ruleId)
   const lastBegins = before?.versions.at(-1)?.from ?? ''
@@ -69,7 +75,7 @@ export async function draftRuleChange(tx: Tx, deps: Deps, draft: Draft): Promise
     kind: edit.kind,
     fromDay,
     content: JSON.stringify(edit),
-    shippedFingerprint: shippedFingerprint(shipped.rules.get(ruleId)),
+    shippedFingerprint: hashBuiltInRule(shipped.rules.get(ruleId)),
   }
   const tried = applyRuleChanges(shipped, [...earlier, {id: 'draft', ...change}], day)
   const problems = tried.broken.get('draft')
@@ -91,7 +97,7 @@ async function lockedDraft(tx: Tx, id: string) {
 
 export async function scheduleImpactJob(tx: Tx, id: string): Promise<void> {
   const change = await lockedDraft(tx, id)
-  const impactJobId = await scheduleJob(tx.db, {kind: impactJob, payload: {id}, slot: `impact ${id}`})
+  const impactJobId = await scheduleJob(tx.db, {kind: ruleChangeImpactJobName, payload: {id}, slot: `impact ${id}`})
   await ruleChanges.change(tx, change, {impactJobId, impactOn: null}, 'impact-asked')
 }
 
@@ -105,9 +111,9 @@ export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: A
   const {impactOn, removed} = await recalculateChangeImpact(tx, deps, change)
   const removes = JSON.stringify(await labelRemovedBreaches(tx, deps, change, removed))
   const subjects = listRuleSubjects(deps.modules).flatMap(({subject, secret}) => (secret ? [] : subject.name))
-  const counts = await impactCounts(
+  const counts = await countRuleChangeImpactByOutcome(
     tx.db,
-    visibleResults(tx.db, depsForChangeImpact(deps, change), tx.ability, subjects),
+    buildVisibleResultsCondition(tx.db, withRulesForImpactPreview(deps, change), tx.ability, subjects),
     id,
   )
   const impactCount = counts.reduce((sum, {count}) => sum + Number(count), 0)
@@ -133,10 +139,10 @@ async function labelRemovedBreaches(
     return deps.abilityOf({...anonymousActor, kind: 'account', accountId: role, grants: [grant]}, db)
   })
   const known = await Array.fromAsync([tx.ability, ...signers], async (ability) => {
-    const visible = visibleResults(db, depsForChangeImpact(deps, change), ability)
-    return new Set(pluckIds(await impactIds(db, visible, change.id)))
+    const visible = buildVisibleResultsCondition(db, withRulesForImpactPreview(deps, change), ability)
+    return new Set(pluckIds(await listRuleChangeImpactIds(db, visible, change.id)))
   })
-  const units = await unitNames(db, [...new Set(rows.flatMap(({unitId}) => unitId ?? []))])
+  const units = await loadUnitNamesById(db, [...new Set(rows.flatMap(({unitId}) => unitId ?? []))])
   return Array.fromAsync(rows, async (row) => {
     const readers = (await findOfficialOfResult({...deps, db}, row)) ? known : known.slice(0, 2)
     const label = readers.every((ids) => ids.has(row.id)) ? row.label : translator('th')('statement.unnamed')

@@ -4,7 +4,7 @@ import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {choice, optionalChoice, requiredText} from '#web/fields'
 import {isSwitchParameter} from '../office-parameter.actions.ts'
-import {dateFacts, isDatePattern, listRuleRestrictions, listTestableFacts, type RulePattern} from './patterns.ts'
+import {isDatePattern, listDateFacts, listRuleScopeOptions, listTestableFacts, type RulePattern} from './patterns.ts'
 
 const optional = {optional: true} as const
 
@@ -55,7 +55,7 @@ const wording = {
 
 const sources = ['text', 'office'] as const
 
-export const parameterSourceRows = (numbers: Record<string, number>) =>
+export const buildParameterSourceFields = (numbers: Record<string, number>) =>
   field.rows({
     keys: Object.keys(numbers),
     fieldsOf: (name) => ({
@@ -70,7 +70,7 @@ export const parameterSourceRows = (numbers: Record<string, number>) =>
 export const confirmRuleFields = {
   instrument: field.textarea(500, {rows: 2}),
   clause: field.text(200),
-  sources: parameterSourceRows({}),
+  sources: buildParameterSourceFields({}),
   fromDay: field.date({help: 'ruleChange.help.citedFrom'}),
   readBy: field.text(200),
   readOn: field.actDay(),
@@ -85,7 +85,7 @@ export const latestNumericParameters = ({versions}: Pick<Rule, 'versions'>): Rec
     ),
   )
 
-export const parameterValueRows = (numbers: Record<string, number>) =>
+export const buildParameterValueFields = (numbers: Record<string, number>) =>
   field.rows({
     keys: Object.keys(numbers),
     nameOf: (_, key) => `number-${key}`,
@@ -95,9 +95,9 @@ export const parameterValueRows = (numbers: Record<string, number>) =>
   })
 
 export const changeParametersFields = {
-  numbers: parameterValueRows({}),
+  numbers: buildParameterValueFields({}),
   /** Whether the values come from a legal text or are the office's own choice. The default is a legal text. */
-  source: field.parsedBy(field.radios(sources, 'ruleChange.source', {initial: 'text'}), optionalChoice(sources)),
+  source: field.withSchema(field.radios(sources, 'ruleChange.source', {initial: 'text'}), optionalChoice(sources)),
   fromDay,
   to: field.date({help: true, ...optional}),
   reason: changeReasonField,
@@ -126,10 +126,10 @@ const limits = {
 
 const namesOf = (facts: [string, unknown][]) => facts.map(([name]) => name)
 
-export function addRuleFields(subject: Subject, pattern: RulePattern) {
+export function buildNewRuleFields(subject: Subject, pattern: RulePattern) {
   const label = (name: string) => `ruleChange.pattern.${pattern}.${name}`
-  const days = namesOf(dateFacts(subject))
-  const only = listRuleRestrictions(subject).map(({key}) => key)
+  const days = namesOf(listDateFacts(subject))
+  const only = listRuleScopeOptions(subject).map(({key}) => key)
   const example = (key: string) => ({values: {example: key}})
   return {
     title: wording.title,

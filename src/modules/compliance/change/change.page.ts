@@ -1,20 +1,20 @@
 import {can, type Deps, type Translate} from '#core'
-import {outcomeName} from '#core/rules/engine'
+import {toDisplayedOutcome} from '#core/rules/engine'
 import {readJson} from '#lib'
 import {decisionPath, findVisibleDecision, listRecordDecisions} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {jobProgress} from '#services/jobs'
+import {loadJobProgress} from '#services/jobs'
 import {buildPager, type Ctx, pageHead, readPageOffset, translatorFor, withQuery} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
-import {currentRuleCatalogue, depsForChangeImpact} from '../catalogue.ts'
+import {currentRuleCatalogue, withRulesForImpactPreview} from '../catalogue.ts'
 import {loadOfficeParameters} from '../office-parameter.store.ts'
 import {resultsPageSize} from '../result-list.ts'
 import {buildResultViewContext, canSeeRuleValues, resultRecordHref} from '../result-view.ts'
-import {isMissedCase} from '../rule.page.ts'
+import {isPracticeDepartureTestCase} from '../rule.page.ts'
 import {formatRuleCaseFacts, parameterLabel} from '../text.ts'
-import {visibleResults} from '../visible-results.store.ts'
-import {changesOfRule, impactCounts, impactRows} from './change.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {changesOfRule, countRuleChangeImpactByOutcome, listRuleChangeImpactRows} from './change.store.ts'
 import {isRuleChangeOpen, parseChangeSummary, parseRuleEdit, withoutRevokedChanges} from './change.ts'
 import {formatRuleProblem} from './rule-files.ts'
 import type {RuleChangeTable} from './tables.ts'
@@ -44,12 +44,15 @@ async function loadImpactPage(ctx: Ctx, deps: Deps, {id, ruleId, impactOn}: Rule
   const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
   const rule = reading.catalogue.rules.get(ruleId)
   if (!rule || impactOn === null) return null
-  const visible = visibleResults(deps.db, deps, reading.ability)
+  const visible = buildVisibleResultsCondition(deps.db, deps, reading.ability)
   const from = readPageOffset(ctx)
-  const rows = await impactRows(deps.db, visible, id, from, resultsPageSize + 1)
+  const rows = await listRuleChangeImpactRows(deps.db, visible, id, from, resultsPageSize + 1)
   return {
     on: impactOn,
-    counts: (await impactCounts(deps.db, visible, id)).map((row) => ({...row, count: Number(row.count)})),
+    counts: (await countRuleChangeImpactByOutcome(deps.db, visible, id)).map((row) => ({
+      ...row,
+      count: Number(row.count),
+    })),
     items: rows
       .slice(0, resultsPageSize)
       .map(({label, outcomeBefore, outcomeAfter, dueBefore, dueAfter, ...record}) => ({
@@ -89,12 +92,12 @@ export async function ruleChangePage(ctx: Ctx, deps: Deps, change: RuleChangeTab
   const {id, ruleId, state, kind} = change
   const path = compliancePaths.change(id)
   const {title, lines} = parseChangeSummary(change, lang)
-  const trial = depsForChangeImpact(deps, change)
+  const trial = withRulesForImpactPreview(deps, change)
   const before = currentRuleCatalogue(deps).rules.get(ruleId)
   const after = currentRuleCatalogue(trial).rules.get(ruleId)
   const canEdit = can(caller.ability, 'edit', 'RuleChange', change)
   const job =
-    state === 'draft' && change.impactOn === null ? await jobProgress(deps.db, change.impactJobId ?? '') : null
+    state === 'draft' && change.impactOn === null ? await loadJobProgress(deps.db, change.impactJobId ?? '') : null
   const isUnderWay = job !== null && job.state !== 'failed'
   const [request] = await listRecordDecisions(deps.db, 'RuleChange', id)
   const isLatest = state === 'approved' && withoutRevokedChanges(await changesOfRule(deps.db, ruleId)).at(-1)?.id === id
@@ -127,7 +130,7 @@ export async function ruleChangePage(ctx: Ctx, deps: Deps, change: RuleChangeTab
         ? after.cases.filter(isNewCase).map((each) => ({
             name: each.name,
             facts: formatRuleCaseFacts(after, each, lang),
-            outcome: outcomeName(each.expect, isMissedCase(after, each)),
+            outcome: toDisplayedOutcome(each.expect, isPracticeDepartureTestCase(after, each)),
           }))
         : [],
     files: await listFileViews(deps, 'RuleChange', id, t),

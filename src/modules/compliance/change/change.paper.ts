@@ -2,15 +2,15 @@ import {translator} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
-  createNameFreezer,
+  assessDutyWaiverConflictOfInterest,
+  createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
-  dutyReliefStake,
   labelledBlocks,
   requestDocumentName,
   textBlock,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {formatDay, formatNumber} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'
@@ -57,7 +57,7 @@ export const ruleChangeApproval: ApprovalKind = {
     {id: 'head-of-office', label: 'role.head-of-office', steps: [{office: 'head-of-office', kind: 'decision'}]},
   ],
   href: compliancePaths.change,
-  stake: dutyReliefStake,
+  stake: assessDutyWaiverConflictOfInterest,
   async requireAuthor(_deps, db, {ability}, id) {
     const {unitId, state} = await ruleChanges.require(db, ability, id, 'edit')
     const record = {subject: 'RuleChange', subjectId: id, unitId}
@@ -69,14 +69,14 @@ export const ruleChangeApproval: ApprovalKind = {
     const {unitId, impactOn, impactCount} = change
     const {title, lines} = parseChangeSummary(change, 'th')
     const kind = translator('th')(`ruleChange.kind.${change.kind}`)
-    const names = createNameFreezer(frozen)
+    const names = createSubmittedNameLookup(frozen)
     const missedLabel = names.say(
       'missedLabel',
       frozen ? earlierMissedLabel : translator('th')('statement.column.missed'),
     )
     // A draft shows no figures, because the impact is recalculated on submission.
     const isDraft = change.state === 'draft'
-    const body = shippedBody({
+    const body = buildBodyFromStandardWording({
       kind: requestDocumentName(ruleChangeMatter),
       unitId,
       shipped: defaultRequestBody,

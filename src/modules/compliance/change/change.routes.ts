@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {buildProposalForm, requestDocumentName} from '#services/approvals'
-import {draftCallout} from '#services/documents'
+import {buildDraftLinksNotice} from '#services/documents'
 import {listRoutes, plainList} from '#services/lists'
 import {formGroup, loadById, type Routes} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
@@ -15,7 +15,7 @@ import {changesOfRule, ruleChanges} from './change.store.ts'
 import {parseChangeSummary, ruleChangeMatter, withoutRevokedChanges} from './change.ts'
 import {editRuleRoutes} from './edit.routes.ts'
 import {rulesToReviewList} from './review.ts'
-import {zipOfRules} from './rule-files.ts'
+import {buildRulesZip} from './rule-files.ts'
 import {captureSubmittedForm} from './rule-ownership.ts'
 import type {RuleChangeTable} from './tables.ts'
 
@@ -70,7 +70,7 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
     if (!canReadChanges(ctx.state.caller.ability)) throw notFound()
     const changed = withoutRevokedChanges(deps.officeLaw.changes).map(({ruleId}) => ruleId)
     ctx.attachment('rules.zip')
-    ctx.body = zipOfRules([...currentRuleCatalogue(deps).rules.values()].filter(({id}) => changed.includes(id)))
+    ctx.body = buildRulesZip([...currentRuleCatalogue(deps).rules.values()].filter(({id}) => changed.includes(id)))
   })
   listRoutes(router, deps, {
     path: changeRoute,
@@ -92,7 +92,8 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
     // The submission date cannot be backdated, because the impact figures are calculated now.
     widgets: () => ({proposedOn: null}),
     page: ({id, state, impactOn}, t) => ({
-      callout: state === 'draft' && impactOn ? draftCallout(t, requestDocumentName(ruleChangeMatter), id) : null,
+      callout:
+        state === 'draft' && impactOn ? buildDraftLinksNotice(t, requestDocumentName(ruleChangeMatter), id) : null,
     }),
     run: (tx, {id}, input) => proposeRuleChange(tx, deps, id, input),
   })

@@ -1,6 +1,6 @@
 import type {Expression, SqlBool} from 'kysely'
 import {buildNameLookup, cachedQuery, entity, type Reader, rowById, visible, type Writer} from '#core'
-import {isRequestFor} from '#services/approvals'
+import {requestRecordInCondition} from '#services/approvals'
 import {compliancePaths} from '../addresses.ts'
 import {parseChangeSummary} from './change.ts'
 import type {RuleImpactTable} from './tables.ts'
@@ -15,7 +15,7 @@ export const ruleChanges = entity('ruleChange', {
     table: 'rule_change',
     href: compliancePaths.change,
     ownRequests: (db, ability) =>
-      isRequestFor(
+      requestRecordInCondition(
         db
           .selectFrom('ruleChange')
           .select('id')
@@ -50,7 +50,13 @@ export const deleteChangeImpact = (db: Writer, changeId: string) =>
 const selectVisibleImpact = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
   db.selectFrom('ruleImpact as ruleResult').where('changeId', '=', changeId).where(visible)
 
-export const impactRows = (db: Reader, visible: Expression<SqlBool>, changeId: string, offset: number, limit: number) =>
+export const listRuleChangeImpactRows = (
+  db: Reader,
+  visible: Expression<SqlBool>,
+  changeId: string,
+  offset: number,
+  limit: number,
+) =>
   selectVisibleImpact(db, visible, changeId)
     .selectAll()
     .orderBy('subject')
@@ -60,10 +66,10 @@ export const impactRows = (db: Reader, visible: Expression<SqlBool>, changeId: s
     .$castTo<RuleImpactTable>()
     .execute()
 
-export const impactIds = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
+export const listRuleChangeImpactIds = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
   selectVisibleImpact(db, visible, changeId).select('id').execute()
 
-export const impactCounts = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
+export const countRuleChangeImpactByOutcome = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
   selectVisibleImpact(db, visible, changeId)
     .select(({fn}) => ['outcomeBefore', 'outcomeAfter', fn.countAll().as('count')])
     .groupBy(['outcomeBefore', 'outcomeAfter'])

@@ -5,7 +5,7 @@ import type {Day, Lang} from '#thai'
 import type {RuleChangeTable} from './tables.ts'
 
 export const ruleChangeMatter = 'rule-change'
-export const impactJob = 'compliance.impact'
+export const ruleChangeImpactJobName = 'compliance.impact'
 
 export type RuleEdit =
   | {

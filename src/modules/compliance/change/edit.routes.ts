@@ -3,25 +3,25 @@ import type {Deps, Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {addYears, type Day} from '#thai'
 import {type Ctx, formGroup, type Routes, type Upload} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {draftRuleChange} from './change.actions.ts'
 import {
+  buildParameterSourceFields,
+  buildParameterValueFields,
   changeParametersFields,
   confirmRuleFields,
   endRuleFields,
   latestNumericParameters,
-  parameterSourceRows,
-  parameterValueRows,
 } from './change.fields.ts'
 import {changesOfRule} from './change.store.ts'
 import {isRuleChangeOpen, type RuleEdit} from './change.ts'
 import {
   listChangedParameters,
+  listParameterChangeWarnings,
   loadRuleParameters,
   mergeConfirmedValues,
-  parameterChangeQuestions,
   parameterValuesOnDate,
   setOfficeDefinedValues,
   validateParameterChange,
@@ -71,7 +71,7 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
     ...drafting,
     path: `${ruleRoute}/confirmation`,
     fields: confirmRuleFields,
-    adapt: ({rule}) => ({sources: parameterSourceRows(latestNumericParameters(rule))}),
+    adapt: ({rule}) => ({sources: buildParameterSourceFields(latestNumericParameters(rule))}),
     values({rule}, {state}) {
       const today = deps.clock.today()
       return {
@@ -83,8 +83,8 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
       }
     },
     check: ({readOn, reviewBy}) => [
-      ...(readOn && readOn > deps.clock.today() ? [problemAt('readOn', 'ruleChange.problem.future')] : []),
-      ...(reviewBy && reviewBy <= deps.clock.today() ? [problemAt('reviewBy', 'ruleChange.problem.past')] : []),
+      ...(readOn && readOn > deps.clock.today() ? [buildFieldError('readOn', 'ruleChange.problem.future')] : []),
+      ...(reviewBy && reviewBy <= deps.clock.today() ? [buildFieldError('reviewBy', 'ruleChange.problem.past')] : []),
     ],
     run: (tx, record, {fromDay, scans, sources, ...citation}) =>
       draft(
@@ -101,7 +101,7 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
       if (Object.keys(latestNumericParameters(rule)).length === 0) throw conflict('ruleChange.problem.noNumbers')
     },
     fields: changeParametersFields,
-    adapt: ({rule}) => ({numbers: parameterValueRows(latestNumericParameters(rule))}),
+    adapt: ({rule}) => ({numbers: buildParameterValueFields(latestNumericParameters(rule))}),
     widgets: ({maySet}) => (maySet ? {title: {help: 'ruleChange.help.wording'}} : {source: null, to: null}),
     page: ({maySet}, t) => (maySet ? {verb: t('ruleChange.form.numbers.save')} : {}),
     values(record) {
@@ -120,7 +120,7 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
     },
     version: ({rows}) => rows.length,
     check: validateParameterChange,
-    questions: parameterChangeQuestions,
+    questions: listParameterChangeWarnings,
     async run(tx, record, input, {version}) {
       if (input.source === 'office') return setOfficeDefinedValues(tx, record, input, version).then(() => null)
       const numbers = Object.fromEntries(listChangedParameters(record, input).map(({key, value}) => [key, value]))

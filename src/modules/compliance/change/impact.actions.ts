@@ -3,10 +3,10 @@
 
 import {type Deps, insertMany, type Tx, transact} from '#core'
 import type {RuleRecord, RuleSubject} from '#core/rules'
-import {outcomeName} from '#core/rules/engine'
+import {toDisplayedOutcome} from '#core/rules/engine'
 import {newId} from '#lib'
 import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
-import {beginCheck, loadCheckContext, systemCaller} from '../check.ts'
+import {beginCheck, buildSystemCaller, loadCheckContext} from '../check.ts'
 import {
   advanceCheckProgress,
   type CheckContext,
@@ -16,7 +16,7 @@ import {
   loadFactsForCheck,
   resultsPerTransaction,
 } from '../check-steps.ts'
-import {evaluateRecords, quickOutcome} from '../evaluate-records.ts'
+import {evaluateOutcomeOnly, evaluateRecords} from '../evaluate-records.ts'
 import {periodsByRule} from '../law.ts'
 import {maxLabelLength, occurrenceKey, type RecordToEvaluate, splitByOccurrence} from '../occurrences.ts'
 import {snapshotFacts} from '../recheck-date.ts'
@@ -55,7 +55,7 @@ export async function recalculateChangeImpact({db}: Tx, deps: Deps, change: Rule
 export async function calculateCurrentImpact(deps: Deps, change: RuleChangeTable) {
   const now = {...deps, officeLaw: {changes: await listApprovedRuleChanges(deps.db), today: deps.clock.today()}}
   const rows = (
-    await Array.fromAsync(streamImpactRows(await loadCheckContext(now, await systemCaller(deps)), change))
+    await Array.fromAsync(streamImpactRows(await loadCheckContext(now, await buildSystemCaller(deps)), change))
   ).flat()
   const secret = secretRuleSubjectNames(deps.modules)
   const removed = rows.filter(
@@ -114,7 +114,7 @@ async function findResultDifferences(
     const snapshot = snapshotFacts(ruleSubject.subject, facts, asOf, calendar)
     return laws.some((law, index) => {
       const rule = rules[index]
-      return rule && snapshot && actionableOutcomes.includes(quickOutcome(law, rule, snapshot))
+      return rule && snapshot && actionableOutcomes.includes(evaluateOutcomeOnly(law, rule, snapshot))
     })
   })
   async function resultsBy(law: CheckContext) {
@@ -127,7 +127,7 @@ async function findResultDifferences(
         missed,
         dueOn = null,
       } = found.get(`${record.id} ${occurrenceKey(record)}`) ?? {}
-      return {outcome: outcomeName(outcome, missed), dueOn: outcome === 'due' ? dueOn : null}
+      return {outcome: toDisplayedOutcome(outcome, missed), dueOn: outcome === 'due' ? dueOn : null}
     }
   }
   const before = await resultsBy(laws[0])

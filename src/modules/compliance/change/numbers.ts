@@ -6,8 +6,8 @@ import {conflict, type Message, type Problem} from '#lib'
 import {validateSettingPeriod} from '#services/settings'
 import {arabicDigits, type Day} from '#thai'
 import type {Ctx, Input} from '#web'
-import {problemAt} from '#web/fields'
-import {setOfficeParameter, unusualValueQuestions} from '../office-parameter.actions.ts'
+import {buildFieldError} from '#web/fields'
+import {listUnusualValueWarnings, setOfficeParameter} from '../office-parameter.actions.ts'
 import {listParameterHistory} from '../office-parameter.store.ts'
 import {findOfficeValueOn, findRuleSetting, isSettingFixedOn, resolveParameterPeriods} from '../office-parameter.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
@@ -50,12 +50,12 @@ export function listChangedParameters(
 export function validateParameterChange(input: Partial<ParametersInput>, record: RuleParameterContext): Problem[] {
   const {source, scans = [], fromDay = record.today, to = null} = input
   const changed = listChangedParameters(record, input)
-  const same = changed.length === 0 ? problemAt('', 'ruleChange.problem.same') : []
+  const same = changed.length === 0 ? buildFieldError('', 'ruleChange.problem.same') : []
   if (source !== 'office')
     return [
       same,
-      to ? problemAt('to', 'ruleChange.problem.onlyOwn') : [],
-      scans.length === 0 ? problemAt('scans', 'paperRecord.problem.scan') : [],
+      to ? buildFieldError('to', 'ruleChange.problem.onlyOwn') : [],
+      scans.length === 0 ? buildFieldError('scans', 'paperRecord.problem.scan') : [],
     ].flat()
   const wrong = validateSettingPeriod(fromDay, to, record.today)
   const fixed = changed.filter(({key}) => {
@@ -64,20 +64,20 @@ export function validateParameterChange(input: Partial<ParametersInput>, record:
   })
   return [
     same,
-    fixed.map(({key}) => problemAt(`number-${key}`, 'ruleChange.problem.noSetting')),
-    wrong ? problemAt(wrong.field === 'to' ? 'to' : 'fromDay', wrong.key) : [],
-    scans.length > 0 ? problemAt('scans', 'ruleChange.problem.onlyText') : [],
+    fixed.map(({key}) => buildFieldError(`number-${key}`, 'ruleChange.problem.noSetting')),
+    wrong ? buildFieldError(wrong.field === 'to' ? 'to' : 'fromDay', wrong.key) : [],
+    scans.length > 0 ? buildFieldError('scans', 'ruleChange.problem.onlyText') : [],
   ].flat()
 }
 
-export function parameterChangeQuestions(record: RuleParameterContext, input: ParametersInput): Message[] {
+export function listParameterChangeWarnings(record: RuleParameterContext, input: ParametersInput): Message[] {
   const mentioned = arabicDigits(JSON.stringify(toBilingualRuleWording(input)))
     .replaceAll(',', '')
     .match(/\d+(\.\d+)?/g)
     ?.map(Number)
   return listChangedParameters(record, input).flatMap(({key, value}): Message[] => {
     const old = latestNumericParameters(record.rule)[key] ?? 0
-    if (input.source === 'office') return unusualValueQuestions(key, value, old)
+    if (input.source === 'office') return listUnusualValueWarnings(key, value, old)
     return mentioned?.includes(old) ? [{key: 'ruleChange.stillSays', values: {value: old}}] : []
   })
 }

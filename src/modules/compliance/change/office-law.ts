@@ -50,7 +50,7 @@ export async function watchOfficeLaw(deps: Deps): Promise<void> {
  * Marks the cache as stale on any rule change event, so that `refreshOfficeLawIfStale` reloads it on this process's
  * next request.
  */
-export const officeLawStaleListener = ({officeLaw}: Deps): Listener => ({
+export const createRuleCacheInvalidator = ({officeLaw}: Deps): Listener => ({
   hears: ['RuleChange'],
   listen() {
     officeLaw.isStale = true

@@ -14,14 +14,19 @@ import {addDays, addMonths, type Day} from '#thai'
 export const rulePatterns = ['within', 'at-most', 'at-least', 'every'] as const
 export type RulePattern = (typeof rulePatterns)[number]
 
-export const patternParameters = {within: 'days', 'at-most': 'maximum', 'at-least': 'minimum', every: 'months'} as const
+export const parameterNameByRulePattern = {
+  within: 'days',
+  'at-most': 'maximum',
+  'at-least': 'minimum',
+  every: 'months',
+} as const
 
 export const isDatePattern = (pattern: RulePattern): boolean => pattern === 'within' || pattern === 'every'
 
 const factsWhere = ({facts}: Subject, fits: (fact: Fact) => boolean) =>
   Object.entries(facts).filter(([, fact]) => !fact.confidential && !fact.ofOccurrence && fits(fact))
 
-export const dateFacts = (subject: Subject) => factsWhere(subject, ({type}) => type === 'date')
+export const listDateFacts = (subject: Subject) => factsWhere(subject, ({type}) => type === 'date')
 
 /**
  * Lists the facts that a rule of this pattern can test. Planned dates are excluded, because they do not show that
@@ -33,10 +38,10 @@ export const listTestableFacts = (subject: Subject, pattern: RulePattern) =>
   )
 
 export const subjectSupportsPattern = (subject: Subject, pattern: RulePattern): boolean =>
-  listTestableFacts(subject, pattern).length > 0 && (pattern !== 'within' || dateFacts(subject).length > 1)
+  listTestableFacts(subject, pattern).length > 0 && (pattern !== 'within' || listDateFacts(subject).length > 1)
 
 /** The values to which a rule can be limited, such as one kind of staff. */
-export const listRuleRestrictions = (subject: Subject) =>
+export const listRuleScopeOptions = (subject: Subject) =>
   factsWhere(subject, ({type}) => type === 'flag' || type === 'text').flatMap(([name, fact]) =>
     (fact.type === 'flag' ? [true, false] : (listAllowedFactValues(fact) ?? [])).map((value) => ({
       key: `${name}=${value}`,
@@ -69,7 +74,7 @@ export type RulePatternInput = {
 const isKnownCondition = (fact: string) => ({fact, operator: 'known', value: true})
 
 function conditions(pattern: RulePattern, {fact, since}: RulePatternInput) {
-  const name = patternParameters[pattern]
+  const name = parameterNameByRulePattern[pattern]
   const time = {than: pattern === 'within' ? since : fact, [name]: name}
   const inTime = (day: string) => ({fact: day, operator: 'onOrBefore', value: {fact: 'later', params: time}})
   if (pattern === 'within') return {requires: {all: [inTime(fact)]}, dueOn: time}
@@ -92,7 +97,7 @@ function wording(pattern: RulePattern, subject: Subject, {fact, since, only}: Ru
     th: {within: 'อยู่', every: 'มี', 'at-most': '', 'at-least': ''}[pattern],
     en: pattern === 'every' ? 'recur' : 'be',
   }
-  const limited = listRuleRestrictions(subject).find(({key}) => key === only)
+  const limited = listRuleScopeOptions(subject).find(({key}) => key === only)
   const scope = (lang: keyof Bilingual) =>
     subject.label[lang] +
     (limited ? ` (${limited.fact.label[lang]}: ${formatFactValue(limited.value, lang, limited.fact)})` : '')
@@ -129,7 +134,7 @@ export function buildRuleFromPattern(
   choices: RulePatternInput,
 ): Pick<RuleFile, 'summary' | 'versions' | 'sentences'> & {cases: RuleCase[]} {
   const {fact, since, limit, fromDay, examples} = choices
-  const only = listRuleRestrictions(subject).find(({key}) => key === choices.only)
+  const only = listRuleScopeOptions(subject).find(({key}) => key === choices.only)
   const applies = [
     ...(only ? [{fact: only.name, operator: 'equal', value: only.value}] : []),
     ...(since ? [isKnownCondition(since)] : []),
@@ -142,7 +147,7 @@ export function buildRuleFromPattern(
         from: fromDay,
         to: null,
         ...(since && {onDay: since}),
-        parameters: {[patternParameters[pattern]]: limit},
+        parameters: {[parameterNameByRulePattern[pattern]]: limit},
         settings: [],
         ...(applies.length > 0 && {applies: {all: applies}}),
         ...conditions(pattern, choices),

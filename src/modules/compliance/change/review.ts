@@ -5,14 +5,14 @@ import {plainList} from '#services/lists'
 import {addDays} from '#thai'
 import {type Ctx, callout, type PageReader, translatorFor} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
-import {currentRuleCatalogue, shippedCatalogue} from '../catalogue.ts'
+import {currentRuleCatalogue, loadBuiltInRuleCatalogue} from '../catalogue.ts'
 import {ruleAuthority} from '../result-list.ts'
 import {hasShippedRuleChanged} from './apply.ts'
 import {latestNumericParameters} from './change.fields.ts'
 import {ruleChangeBadge} from './change.page.ts'
 import {changesOfRule} from './change.store.ts'
 import {parseChangeSummary, withoutRevokedChanges} from './change.ts'
-import {loadRuleEditCheck} from './rule-ownership.ts'
+import {createCanEditRulesPredicate} from './rule-ownership.ts'
 
 const noticeDays = 30
 
@@ -22,7 +22,7 @@ const noticeDays = 30
  */
 function hasShippedChanged(deps: Deps, id: string): boolean {
   const latest = withoutRevokedChanges(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)
-  return latest !== undefined && hasShippedRuleChanged(shippedCatalogue(deps).rules.get(id), latest)
+  return latest !== undefined && hasShippedRuleChanged(loadBuiltInRuleCatalogue(deps).rules.get(id), latest)
 }
 
 function reviewReason(deps: Deps, {id, citation, versions}: Rule) {
@@ -117,7 +117,7 @@ export function buildLibraryReviewSection(deps: Deps, {ability, lang, t}: PageRe
 export async function buildRuleChangesSection(ctx: Ctx, deps: Deps, rule: Rule) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const canEdit = (await loadRuleEditCheck(ctx, deps))(rule.subject.name)
+  const canEdit = (await createCanEditRulesPredicate(ctx, deps))(rule.subject.name)
   const form = (name: string, end: string) => ({
     label: t(`ruleChange.form.${name}.title`),
     href: `${compliancePaths.rule(rule.id)}/${end}`,

@@ -2,15 +2,15 @@
 import {ZipFile} from 'yazl'
 import type {Translate} from '#core'
 import {isUnconfirmedCertainty, type Rule, type RuleFile} from '#core/rules'
-import {type Catalogue, formerNumbers, readOneRule, runRuleCases} from '#core/rules/engine'
+import {type Catalogue, legacyRuleParameterValues, readOneRule, runRuleCases} from '#core/rules/engine'
 import {invalid, invalidField, type Problem} from '#lib'
 import type {Upload} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {toRuleChangeProblems, upgradeImportedRule} from './apply.ts'
 import {allowedParameterRange, isInRange, latestNumericParameters} from './change.fields.ts'
-import {patternParameters} from './patterns.ts'
+import {parameterNameByRulePattern} from './patterns.ts'
 
-export function zipOfRules(rules: readonly Rule[]) {
+export function buildRulesZip(rules: readonly Rule[]) {
   const zip = new ZipFile()
   const add = (name: string, content: unknown) =>
     zip.addBuffer(Buffer.from(`${JSON.stringify(content, null, 2)}\n`), name)
@@ -65,17 +65,24 @@ export async function findFailingCases(catalogue: Catalogue, rule: Rule, t: Tran
 
 function validateParameters(shipped: Catalogue, {id, file}: Rule): Problem[] {
   const versions = [...shipped.rules.values()].flatMap((rule) => rule.versions)
-  const labelled = [...Object.values(patternParameters), ...versions.flatMap(({parameters}) => Object.keys(parameters))]
+  const labelled = [
+    ...Object.values(parameterNameByRulePattern),
+    ...versions.flatMap(({parameters}) => Object.keys(parameters)),
+  ]
   const old = latestNumericParameters(shipped.rules.get(id) ?? {versions: []})
   return file.versions.flatMap(({parameters}, at) =>
     Object.entries(parameters).flatMap(([name, value]) => {
       const place = `versions[${at}].parameters.${name}`
-      if (!labelled.includes(name)) return problemAt(place, 'ruleChange.problem.parameter')
-      if (formerNumbers[id]?.[name]?.some((former) => isInRange(Number(value), allowedParameterRange(name, former))))
+      if (!labelled.includes(name)) return buildFieldError(place, 'ruleChange.problem.parameter')
+      if (
+        legacyRuleParameterValues[id]?.[name]?.some((former) =>
+          isInRange(Number(value), allowedParameterRange(name, former)),
+        )
+      )
         return []
       const range = old[name] === undefined ? null : allowedParameterRange(name, old[name])
       return range && !isInRange(Number(value), range)
-        ? problemAt(place, 'ruleChange.problem.range', {min: range.min, max: range.max})
+        ? buildFieldError(place, 'ruleChange.problem.range', {min: range.min, max: range.max})
         : []
     }),
   )
@@ -119,7 +126,7 @@ export async function parseUploadedRule(shipped: Catalogue, uploads: readonly Up
   } catch (error) {
     throw invalid(
       toRuleChangeProblems(error).map((problem) =>
-        problemAt('files', 'ruleChange.problem.inFile', {what: formatRuleProblem(problem, t)}),
+        buildFieldError('files', 'ruleChange.problem.inFile', {what: formatRuleProblem(problem, t)}),
       ),
     )
   }

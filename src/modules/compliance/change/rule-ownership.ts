@@ -7,14 +7,14 @@ import {listRuleSubjects} from '../rule-subject.ts'
 import {ruleChanges} from './change.store.ts'
 
 /** Returns the role responsible for a subject's rules. The default is the Chief of the Provincial Office. */
-export const findRuleKeeperRole = ({modules}: Deps, subject: string): Role =>
+export const findRoleResponsibleForRules = ({modules}: Deps, subject: string): Role =>
   listRuleSubjects(modules).find((each) => each.subject.name === subject)?.keeper ?? 'head-of-office'
 
 /** Returns a function that says whether the user may change the rules of a subject. */
-export async function loadRuleEditCheck(ctx: Ctx, deps: Deps): Promise<(subject: string) => boolean> {
+export async function createCanEditRulesPredicate(ctx: Ctx, deps: Deps): Promise<(subject: string) => boolean> {
   const unitId = await findRootUnitId(deps.db)
   return (subject) =>
-    can(ctx.state.caller.ability, 'edit', 'RuleChange', {unitId, keeper: findRuleKeeperRole(deps, subject)})
+    can(ctx.state.caller.ability, 'edit', 'RuleChange', {unitId, keeper: findRoleResponsibleForRules(deps, subject)})
 }
 
 /**
@@ -22,7 +22,7 @@ export async function loadRuleEditCheck(ctx: Ctx, deps: Deps): Promise<(subject:
  * @throws Refusal forbidden
  */
 export async function requireRuleEditor(ctx: Ctx, deps: Deps, subject: string) {
-  const ownership = {unitId: (await findRootUnitId(deps.db)) ?? '', keeper: findRuleKeeperRole(deps, subject)}
+  const ownership = {unitId: (await findRootUnitId(deps.db)) ?? '', keeper: findRoleResponsibleForRules(deps, subject)}
   if (!can(ctx.state.caller.ability, 'edit', 'RuleChange', ownership)) throw forbidden()
   return ownership
 }

@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import {formatFactValue, type Rule} from '#core/rules'
 import type {Day, Lang} from '#thai'
-import {describeRuleVersion, parameterLabel, ruleSentence} from '../text.ts'
+import {describeRuleVersion, formatRuleSummary, parameterLabel} from '../text.ts'
 import {latestNumericParameters} from './change.fields.ts'
 import {parseChangeSummary, type RuleChangeSummary, type RuleEdit} from './change.ts'
 import type {RuleChangeTable} from './tables.ts'
@@ -56,7 +56,7 @@ function buildSummaryLines({edit, fromDay, before, after, latest}: ChangeDetails
       t(`compliance.rule.${version.to ? 'versionFromTo' : 'versionFrom'}`, {from: version.from, to: version.to ?? ''}),
       // An imported rule's own summary was written elsewhere, so the approver sees a description generated from its
       // actual conditions.
-      (edit.kind === 'add' ? ruleSentence : describeRuleVersion)(version, {
+      (edit.kind === 'add' ? formatRuleSummary : describeRuleVersion)(version, {
         rule: after,
         parameters: version.parameters,
         lang,

@@ -3,11 +3,11 @@
 
 import {type Ability, can, canSome, type Deps} from '#core'
 import {plainList} from '#services/lists'
-import {countTask, type Task} from '#services/tasks'
+import {buildSummaryTask, type Task} from '#services/tasks'
 import {formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
-import {visibleResults} from '../visible-results.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {approvedExceptions, selectFollowUpResults} from './follow-up.store.ts'
 import {exceptionsPath, followUpSubject, isExceptionInForce} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
@@ -25,11 +25,11 @@ async function filterListableExceptions(
   return open
 }
 
-export async function exceptionTasks(deps: Deps, ability: Ability): Promise<Task[]> {
+export async function loadRuleExceptionTasks(deps: Deps, ability: Ability): Promise<Task[]> {
   if (!canListExceptions(ability)) return []
   const holding = (await approvedExceptions(deps.db)).filter((each) => isExceptionInForce(each, deps.clock.today()))
   const {length: count} = await filterListableExceptions(deps, ability, holding)
-  return countTask('resultFollowUp.list.tile', count, exceptionsPath, {tone: 'info', kind: 'note'})
+  return buildSummaryTask('resultFollowUp.list.tile', count, exceptionsPath, {tone: 'info', kind: 'note'})
 }
 
 export const exceptionList = (deps: Deps) =>
@@ -50,7 +50,7 @@ export const exceptionList = (deps: Deps) =>
       const ids = rows.map(({followUpId}) => followUpId)
       const counts = new Map(rows.map(({ruleId}) => [ruleId, 1]))
       const known = await selectFollowUpResults(deps.db, ids)
-        .where(visibleResults(deps.db, deps, ability, undefined, counts))
+        .where(buildVisibleResultsCondition(deps.db, deps, ability, undefined, counts))
         .execute()
       return rows.map(({followUpId, ruleId, ruleTitle, approver, approvedOn, untilOn, revokedOn}) => {
         const result = known.find((each) => each.followUpId === followUpId)

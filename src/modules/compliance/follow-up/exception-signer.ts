@@ -1,5 +1,5 @@
 // Who may approve an exception, and whom it concerns.
-import {buildOfficeAuthority, dutyReliefStake} from '#services/approvals'
+import {assessDutyWaiverConflictOfInterest, buildSigningPolicyForOffices} from '#services/approvals'
 import type {DocumentInterests, RecordingContext, SigningPolicy} from '#services/from-paper'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
@@ -23,8 +23,8 @@ export async function listExceptionParties(source: Pick<RecordingContext, 'db' |
   ]
 }
 
-export const exceptionStake = async (typing: RecordingContext, id: string): Promise<DocumentInterests> => ({
-  ...(await dutyReliefStake(typing)),
+export const loadExceptionInterests = async (typing: RecordingContext, id: string): Promise<DocumentInterests> => ({
+  ...(await assessDutyWaiverConflictOfInterest(typing)),
   concerned: await listExceptionParties(typing, id),
 })
 
@@ -32,14 +32,14 @@ export const exceptionStake = async (typing: RecordingContext, id: string): Prom
  * Describes who may sign an exception, and the facts to verify against the signed document. `id` is the exception's ID,
  * if it already exists.
  */
-export async function exceptionSigningAuthority(
+export async function loadExceptionSigningPolicy(
   typing: RecordingContext,
   unitId: string | null,
   id?: string | null,
 ): Promise<SigningPolicy> {
   const {db} = typing
   const over = unitId ?? (await findRootUnitId(db)) ?? null
-  const power = buildOfficeAuthority(typing, {
+  const power = buildSigningPolicyForOffices(typing, {
     offices: ['governor', 'deputy-governor'],
     unitId: over,
     matter: exceptionMatter,
@@ -50,7 +50,7 @@ export async function exceptionSigningAuthority(
   const [result] = await selectFollowUpResults(db, [followUpId]).execute()
   return {
     ...power,
-    ...(await exceptionStake(typing, exception.id)),
+    ...(await loadExceptionInterests(typing, exception.id)),
     ...(result && {about: {subject: resultSubject, subjectId: result.id, href: compliancePaths.result(result.id)}}),
     facts: [
       {label: 'resultFollowUp.exception', value: [ruleTitle, recordLabel]},

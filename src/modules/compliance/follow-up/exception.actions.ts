@@ -1,4 +1,4 @@
-import {type Deps, listAbilityModules, type Tx} from '#core'
+import {type Deps, listEnabledModulesFromAbility, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {
   type ApprovalResult,
@@ -7,12 +7,18 @@ import {
   submitForApproval,
   withdrawRequest,
 } from '#services/approvals'
-import {isSamePerson, markFromPaper, type PaperAct, type PaperFacts, type ScannedPaper} from '#services/from-paper'
+import {
+  isSamePerson,
+  markFromPaper,
+  type OnPaperHandler,
+  type PaperDocumentDetails,
+  type ScannedPaper,
+} from '#services/from-paper'
 import type {Upload} from '#web'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {resultRecordUnitId} from '../result.ts'
 import type {ResultRow} from '../result-list.store.ts'
-import {exceptionSigningAuthority, listExceptionParties} from './exception-signer.ts'
+import {listExceptionParties, loadExceptionSigningPolicy} from './exception-signer.ts'
 import {attachFollowUpEvidence, findVisibleResult, lockFollowUp} from './follow-up.actions.ts'
 import {exceptionById, followUpById, listFollowUpExceptions} from './follow-up.store.ts'
 import {
@@ -90,7 +96,7 @@ export async function recordPaperException(
   await markFromPaper(tx, deps, exceptionMatter, {subjectId: followUp.id, partId: id, unitId}, input)
 }
 
-async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperFacts): Promise<void> {
+async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperDocumentDetails): Promise<void> {
   const exception = await resultExceptions.locked(tx, id, null)
   if (doneOn > exception.untilOn) throw invalidField('doneOn', 'resultFollowUp.problem.afterEnd')
   await resultExceptions.change(tx, exception, {state: 'approved', approvedOn: doneOn, approver: signer}, 'approved')
@@ -138,15 +144,15 @@ export async function endException(tx: Tx, deps: Deps, resultId: string, reason:
   for (const each of inForce) await resultExceptions.change(tx, each, {revokedOn: tx.today}, 'revoked', {reason})
 }
 
-export const exceptionOnPaper: PaperAct = {
+export const ruleExceptionOnPaperHandler: OnPaperHandler = {
   label: 'resultFollowUp.approvedOnPaper',
   subject: followUpSubject,
-  power: (typing, {unitId, partId}) => exceptionSigningAuthority(typing, unitId, partId),
+  power: (typing, {unitId, partId}) => loadExceptionSigningPolicy(typing, unitId, partId),
   titleOf: async ({db}, {partId}) => (await exceptionById(db, partId ?? ''))?.ruleTitle,
   readsAbout: async (deps, {ability}, id) => Boolean(await findVisibleResult(deps, deps.db, ability, id)),
   async mayKeep(db, ability, {subjectId}) {
     const followUp = await followUpById(db, subjectId)
-    return followUp !== undefined && canManageFollowUp(listAbilityModules(ability), ability, followUp)
+    return followUp !== undefined && canManageFollowUp(listEnabledModulesFromAbility(ability), ability, followUp)
   },
   correct: (tx, {partId}, facts) => approveFromPaper(tx, partId ?? '', facts),
   withdraw: async (tx, {partId}, reason) =>

@@ -1,9 +1,9 @@
 import {type ApprovalKind, labelledBlocks, type RouteTemplate, textBlock} from '#services/approvals'
 import {formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
-import {unitNames} from '../result-list.store.ts'
+import {loadUnitNamesById} from '../result-list.store.ts'
 import {applyExceptionDecision, reopenException} from './exception.actions.ts'
-import {exceptionStake} from './exception-signer.ts'
+import {loadExceptionInterests} from './exception-signer.ts'
 import {exceptionById} from './follow-up.store.ts'
 import {exceptionSubject} from './follow-up.ts'
 
@@ -28,7 +28,7 @@ export const exceptionApproval: ApprovalKind = {
     const {unitId, ruleTitle, recordLabel, justification, evidence, untilOn} = exception
     return {
       unitId,
-      unitName: (await unitNames(db, [unitId])).get(unitId) ?? '',
+      unitName: (await loadUnitNamesById(db, [unitId])).get(unitId) ?? '',
       // The front office can read the title, so it names neither the record nor the rule.
       title: 'ขออนุมัติข้อยกเว้นสำหรับผลการตรวจตามเกณฑ์',
       amount: null,
@@ -44,7 +44,7 @@ export const exceptionApproval: ApprovalKind = {
       },
     }
   },
-  stake: exceptionStake,
+  stake: loadExceptionInterests,
   ended: applyExceptionDecision,
   reopen: reopenException,
 }

@@ -7,8 +7,8 @@ import {withQuery} from '#web'
 import {listResults, resultById} from '../result-list.store.ts'
 import {parseResultFilter, type ResultQueryParams, toResultListQuery} from '../result-list.ts'
 import {buildResultItem, buildResultViewContext} from '../result-view.ts'
-import {visibleResults} from '../visible-results.store.ts'
-import {exceptedBreachCondition, loadFollowUpMarks} from './follow-up.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {exceptedBreachCondition, loadFollowUpStatusLookup} from './follow-up.store.ts'
 import {pickResultKey} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 import type {ResultKey} from './tables.ts'
@@ -23,11 +23,11 @@ export const findingFromResultsHref = (ability: Ability, query: [string, string]
  * Loads the breaches for a new finding, selected by the list's filter or by `id`. Secret results are excluded, because
  * a finding has other readers.
  */
-export async function breachesForFinding(deps: Deps, ability: Ability, query: ResultQueryParams, lang: Lang) {
+export async function loadBreachesForNewFinding(deps: Deps, ability: Ability, query: ResultQueryParams, lang: Lang) {
   const {db} = deps
   const today = deps.clock.today()
   const reading = buildResultViewContext(deps, ability, lang)
-  const known = visibleResults(db, deps, ability)
+  const known = buildVisibleResultsCondition(db, deps, ability)
   const filter = parseResultFilter({...query, outcome: 'breached'}, reading.catalogue)
   const among = filter.excepted ? exceptedBreachCondition(known, today) : known
   const found = query.id
@@ -38,7 +38,7 @@ export async function breachesForFinding(deps: Deps, ability: Ability, query: Re
       })
   const rows = []
   for (const row of found) if (row?.outcome === 'breached' && !(await isSecretResult(deps, row))) rows.push(row)
-  const marks = await loadFollowUpMarks(db, rows, today)
+  const marks = await loadFollowUpStatusLookup(db, rows, today)
   return rows.map((row) => {
     const {citation, remedy} = reading.catalogue.rules.get(row.ruleId) as Rule
     return {...buildResultItem(reading, row), ...marks(row), ...pickResultKey(row), citation, remedy: remedy[lang]}

@@ -9,15 +9,15 @@ import type {ResponsibilityHolder} from '#services/handover'
 import type {Upload} from '#web'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {resultRecordUnitId} from '../result.ts'
-import {pastResults, type ResultRow, resultById} from '../result-list.store.ts'
+import {listResultHistory, type ResultRow, resultById} from '../result-list.store.ts'
 import {requiredRuleFacts} from '../rule-facts.ts'
-import {visibleResults} from '../visible-results.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {findResultFollowUp, resolveResultId} from './follow-up.store.ts'
 import {canManageFollowUp, followUpSubject, isAssignee, pickResultKey, resultFollowUps} from './follow-up.ts'
 import type {ResultFollowUpTable} from './tables.ts'
 
 export const findVisibleResult = (deps: Deps, db: Reader, ability: Ability, id: string) =>
-  resultById(db, visibleResults(db, deps, ability), id)
+  resultById(db, buildVisibleResultsCondition(db, deps, ability), id)
 
 /**
  * The level of access to a result's follow-up. `answer` lets the assignee explain and request an exception. Everything
@@ -78,7 +78,7 @@ export async function assignResult(tx: Tx, deps: Deps, resultId: string, input: 
   if (actor && !(await findVisibleResult(deps, tx.db, await deps.abilityOf(actor, tx.db), resultId)))
     throw invalidField('assigneeId', 'resultFollowUp.problem.cannotRead')
   if (actor) await assertOfficialStays(tx.db, 'assigneeId', {...actor, unitId: null}, tx.today, input.dueOn)
-  const [latest] = await pastResults(tx.db, result, 1)
+  const [latest] = await listResultHistory(tx.db, result, 1)
   const anew = {assignedAfter: latest?.id ?? null, correctedOn: null}
   await resultFollowUps.change(
     tx,

@@ -26,7 +26,7 @@ import type {ResultExceptionTable} from './tables.ts'
  * Builds the follow-up section of a compliance result's page: its assignment, explanation and exceptions, and the
  * actions that the user may take.
  */
-export async function followUpModel(deps: Deps, caller: Caller, result: ResultRow, lang: Lang) {
+export async function buildResultFollowUpView(deps: Deps, caller: Caller, result: ResultRow, lang: Lang) {
   const {db} = deps
   const t = translator(lang)
   const today = deps.clock.today()

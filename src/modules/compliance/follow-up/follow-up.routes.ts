@@ -2,11 +2,17 @@ import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {buildProposalForm, decisionPath} from '#services/approvals'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, offerSigners, paperFields, requiredScansField, wrongScansField} from '#services/from-paper'
+import {
+  buildScanOptions,
+  createSignerSuggestions,
+  paperFields,
+  requiredScansField,
+  wrongScansField,
+} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
 import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {compliancePaths} from '../addresses.ts'
 import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
 import {exceptionApproval} from './exception.paper.ts'
@@ -34,7 +40,7 @@ async function load(ctx: Ctx, deps: Deps, part: FollowUpAccess) {
 type FollowUpFormData = Awaited<ReturnType<typeof load>>
 
 const problemIf = (isWrong: unknown, name: string, key: string): Problem[] =>
-  isWrong ? [problemAt(name, `resultFollowUp.problem.${key}`)] : []
+  isWrong ? [buildFieldError(name, `resultFollowUp.problem.${key}`)] : []
 
 export const followUpRoutes: DefinePages = (router, deps) => {
   listRoutes(router, deps, exceptionList(deps))
@@ -129,7 +135,7 @@ export const followUpRoutes: DefinePages = (router, deps) => {
     suggest,
     requireOpen: ({result, exceptions}) => assertCanRequestException(result, exceptions),
     fields: {...exceptionFields, ...paperFields, scans: requiredScansField},
-    widgets: ({result}, t, ctx) => offerSigners(deps, exceptionMatter)(result, t, ctx),
+    widgets: ({result}, t, ctx) => createSignerSuggestions(deps, exceptionMatter)(result, t, ctx),
     check: ({doneOn, untilOn}) => [
       ...notAhead('doneOn', doneOn),
       ...problemIf(doneOn && untilOn && doneOn > untilOn, 'untilOn', 'afterEnd'),

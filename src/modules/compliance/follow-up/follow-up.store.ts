@@ -6,7 +6,7 @@ import {
   canSome,
   compileSqlCondition,
   inBatches,
-  listAbilityModules,
+  listEnabledModulesFromAbility,
   type Module,
   type Reader,
   readInBatches,
@@ -23,8 +23,14 @@ import {selectRoleHolders} from '#services/accounts'
 import {authoredRequestsCondition} from '#services/approvals'
 import type {Day} from '#thai'
 import {isReadablePeriod} from '../calendar-duty/calendar-duty.store.ts'
-import {fieldVisibilityKey, listRuleSubjects} from '../rule-subject.ts'
-import {findSettlementDate, followUpSubject, formatResultKey, isExceptionInForce, pickResultKey} from './follow-up.ts'
+import {createFieldVisibilityGrouper, listRuleSubjects} from '../rule-subject.ts'
+import {
+  findAssignmentCompletionDate,
+  followUpSubject,
+  formatResultKey,
+  isExceptionInForce,
+  pickResultKey,
+} from './follow-up.ts'
 import type {ResultFollowUpTable, ResultKey} from './tables.ts'
 
 const selectFollowUps = (db: Reader) => db.selectFrom('resultFollowUp').selectAll('resultFollowUp')
@@ -138,7 +144,7 @@ async function loadProgressBatch(db: Reader, followUps: ResultFollowUpTable[]) {
   const exceptions = Map.groupBy(await listFollowUpExceptions(db, ids), ({followUpId}) => followUpId)
   return followUps.map((followUp) => ({
     ...followUp,
-    settledOn: followUp.assigneeName === null ? null : findSettlementDate(stages.get(followUp.id) ?? []),
+    settledOn: followUp.assigneeName === null ? null : findAssignmentCompletionDate(stages.get(followUp.id) ?? []),
     exceptions: exceptions.get(followUp.id) ?? [],
   }))
 }
@@ -151,13 +157,13 @@ const progressByResult = cached(async (db, ids: string[]) => {
 const openAssignee = (it: (ResultFollowUpTable & {settledOn: Day | null}) | undefined) =>
   it && !it.settledOn && !it.correctedOn ? it.assigneeName : null
 
-export type FollowUpMarks = Awaited<ReturnType<typeof loadFollowUpMarks>>
+export type FollowUpStatusLookup = Awaited<ReturnType<typeof loadFollowUpStatusLookup>>
 
 /**
  * Returns a function that gives what lists show beside a result: its current assignee, and the end date of any
  * exception.
  */
-export async function loadFollowUpMarks(db: Reader, rows: readonly ResultKey[], today: Day) {
+export async function loadFollowUpStatusLookup(db: Reader, rows: readonly ResultKey[], today: Day) {
   const found = await progressByResult(
     db,
     rows.map(({subjectId}) => subjectId),
@@ -208,9 +214,9 @@ export const readableFollowUps = (db: Reader, ability: Ability) =>
   })
 
 function readableIds(db: Reader, ability: Ability) {
-  const modules = listAbilityModules(ability)
+  const modules = listEnabledModulesFromAbility(ability)
   const conditions = checkedRecordTypes(modules).flatMap(({record, names, facts}) => {
-    const alike = Map.groupBy(facts, fieldVisibilityKey(ability, record))
+    const alike = Map.groupBy(facts, createFieldVisibilityGrouper(ability, record))
     return [...alike.values()].flatMap((group) => {
       const ids = recordKinds({modules}).get(record)?.readable(db, ability, group[0])
       if (!ids) return []
@@ -237,10 +243,10 @@ export function readableExceptions(db: Reader, ability: Ability) {
  * be able to read the compliance result. The user must also either have the role responsible for the record, or be the
  * request's author and still have a role or be assigned to the result.
  */
-export function ownExceptionRequests(db: Reader, ability: Ability) {
+export function buildOwnExceptionRequestsCondition(db: Reader, ability: Ability) {
   const readable = readableFollowUps(db, ability)
   if (!readable) return null
-  const keepers = listRuleSubjects(listAbilityModules(ability)).map(
+  const keepers = listRuleSubjects(listEnabledModulesFromAbility(ability)).map(
     ({subject, keeper}) => sql`when ${subject.name} then ${keeper ?? ''}`,
   )
   const answers = canSome(ability, 'edit', followUpSubject) ? sqlTrue : sql`asked.assignee_id = decision.proposed_by`

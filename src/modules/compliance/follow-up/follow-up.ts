@@ -81,7 +81,7 @@ const needsNoAction = (stage: ResultState) => !resultNeedsAction(stage)
  * the assignment. This is normally when the result stops needing action. A recurring duty may be compliant both before
  * and after the work, and is then complete when its next due date moves forward.
  */
-export function findSettlementDate(stages: readonly ResultState[]): Day | null {
+export function findAssignmentCompletionDate(stages: readonly ResultState[]): Day | null {
   const settled = stages.find((stage, at) => {
     const before = stages[at - 1]
     return (

@@ -4,8 +4,8 @@ import type {Listener, RecordKind} from '#core'
 import {compliancePaths} from '../addresses.ts'
 import {moveFollowUpsAfterMerge} from './cleanup.store.ts'
 import {
+  buildOwnExceptionRequestsCondition,
   followUpById,
-  ownExceptionRequests,
   readableExceptions,
   readableFollowUps,
   selectFollowUpResults,
@@ -15,12 +15,12 @@ import {isEvidenceHidden, isSecretResult} from './record.store.ts'
 
 export {deleteResultFollowUps} from './cleanup.store.ts'
 export {
-  breachesForFinding,
   findingFromResultsPath,
   linkResultsToFinding,
+  loadBreachesForNewFinding,
   maxBreachesPerFinding,
 } from './finding.store.ts'
-export {rekeyFollowUps} from './rekey.ts'
+export {updateFollowUpOccurrenceKeys} from './rekey.ts'
 
 export const followUpRecords: Record<string, RecordKind> = {
   [followUpSubject]: {
@@ -53,7 +53,7 @@ export const followUpRecords: Record<string, RecordKind> = {
     label: 'resultFollowUp.exception',
     href: compliancePaths.result,
     readable: readableExceptions,
-    ownRequests: ownExceptionRequests,
+    ownRequests: buildOwnExceptionRequestsCondition,
   },
 }
 

@@ -7,7 +7,7 @@ import {formatResultKey, resultFollowUps} from './follow-up.ts'
  * Updates follow-ups after a check has changed the `occurrence` key of their compliance results. A follow-up refers to
  * its result by that key, and would otherwise be orphaned.
  */
-export async function rekeyFollowUps(tx: Tx, {rekeyed = []}: ResultDifference): Promise<void> {
+export async function updateFollowUpOccurrenceKeys(tx: Tx, {rekeyed = []}: ResultDifference): Promise<void> {
   const {db} = tx
   const byFormerKey = new Map(
     rekeyed.map(({result, formerKey}) => [formatResultKey({...result, occurrence: formerKey}), result]),

@@ -1,24 +1,30 @@
 import type {Deps} from '#core'
-import {outcomeName} from '#core/rules/engine'
+import {toDisplayedOutcome} from '#core/rules/engine'
 import {addDays, type Day, daysBetween} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {
   canSeeRuleValues,
-  certaintyCaveat,
   formatBreachTitle,
+  formatUnconfirmedRuleWarning,
   type ResultViewContext,
   resultRecordHref,
 } from '../result-view.ts'
-import {visibleResults} from '../visible-results.store.ts'
-import {countForecastByRule, storedForecast} from './forecast.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {countForecastByRule, listStoredForecast} from './forecast.store.ts'
 
 /**
  * Lists the predicted breaches that the user may see. The user must also be allowed to see the values that the rule
  * tests, because the date of a predicted breach reveals the date from which its deadline runs.
  */
 export async function listVisibleForecast(deps: Deps, reading: ResultViewContext, today: Day, until: Day) {
-  const visible = visibleResults(deps.db, deps, reading.ability, undefined, await countForecastByRule(deps.db))
-  return (await storedForecast(deps.db, visible, today, until)).flatMap((row) => {
+  const visible = buildVisibleResultsCondition(
+    deps.db,
+    deps,
+    reading.ability,
+    undefined,
+    await countForecastByRule(deps.db),
+  )
+  return (await listStoredForecast(deps.db, visible, today, until)).flatMap((row) => {
     const rule = reading.catalogue.rules.get(row.ruleId)
     return rule && canSeeRuleValues(reading, rule, row) ? {...row, rule} : []
   })
@@ -36,7 +42,7 @@ export function countForecastByWeek(rows: readonly Row[], today: Day, until: Day
   }))
 }
 
-export function forecastItem(reading: ResultViewContext, row: Row) {
+export function buildForecastListItem(reading: ResultViewContext, row: Row) {
   const {rule, subject, subjectId, label, breachedOn, unitName} = row
   return {
     rule: rule.id,
@@ -44,10 +50,10 @@ export function forecastItem(reading: ResultViewContext, row: Row) {
     href: row.resultId
       ? compliancePaths.result(row.resultId)
       : (resultRecordHref(reading, row) ?? compliancePaths.rule(rule.id)),
-    outcomeName: outcomeName('breached', row.missed),
+    outcomeName: toDisplayedOutcome('breached', row.missed),
     title: rule.title[reading.lang],
     heading: formatBreachTitle(rule, reading),
     remedy: rule.remedy[reading.lang],
-    doubt: certaintyCaveat(rule, reading.t),
+    doubt: formatUnconfirmedRuleWarning(rule, reading.t),
   }
 }

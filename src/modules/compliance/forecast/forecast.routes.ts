@@ -2,16 +2,16 @@ import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {listRoutes} from '#services/lists'
-import {addDays, type Day, searchText} from '#thai'
+import {addDays, buildNormalisedSearchText, type Day} from '#thai'
 import {buildPager, type Ctx, field, formGroup, parseQueryParams, type Routes, readPageOffset, withQuery} from '#web'
 import {buildColumnChart} from '#web/charts'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
-import {type DayRange, readDateChoice, validateDateInRange} from '../day-choice.ts'
-import {loadFollowUpMarks} from '../follow-up/follow-up.store.ts'
+import {type DayRange, readDateQueryAndBuildForm, validateDateInRange} from '../day-choice.ts'
+import {loadFollowUpStatusLookup} from '../follow-up/follow-up.store.ts'
 import {resultsPageSize} from '../result-list.ts'
 import {buildResultViewContext} from '../result-view.ts'
-import {countForecastByWeek, forecastItem, listVisibleForecast} from './forecast.page.ts'
+import {buildForecastListItem, countForecastByWeek, listVisibleForecast} from './forecast.page.ts'
 import {defaultForecastDays, forecastJob, maxForecastDays} from './forecast.ts'
 
 const forecastDateRange = (today: Day): DayRange => ({
@@ -47,15 +47,16 @@ async function forecastPage(ctx: Ctx, deps: Deps) {
   const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
   const {t, lang} = reading
   const today = deps.clock.today()
-  const {day: until, form} = readDateChoice(ctx, forecastDateRange(today))
+  const {day: until, form} = readDateQueryAndBuildForm(ctx, forecastDateRange(today))
   const {unit = '', q = ''} = parseQueryParams(ctx)
   const isReady = until !== null && until <= ((await loadCheckState(deps.db)).forecastUntil ?? '')
   const known = isReady ? await listVisibleForecast(deps, reading, today, until) : []
-  const marks = await loadFollowUpMarks(deps.db, known, today)
+  const marks = await loadFollowUpStatusLookup(deps.db, known, today)
   const marked = known.map((row) => ({...row, ...marks({...row, outcome: 'breached'})}))
-  const sought = searchText(q)
+  const sought = buildNormalisedSearchText(q)
   const rows = marked.filter(
-    (row) => (!unit || row.unitId === unit) && searchText(row.label, row.assignee ?? '').includes(sought),
+    (row) =>
+      (!unit || row.unitId === unit) && buildNormalisedSearchText(row.label, row.assignee ?? '').includes(sought),
   )
   const at = (more: object) => withQuery(compliancePaths.forecast, {until, unit, q, ...more})
   const from = readPageOffset(ctx)
@@ -98,7 +99,7 @@ async function forecastPage(ctx: Ctx, deps: Deps) {
     clear: at({unit: null, q: null}),
     items: rows
       .slice(from, from + resultsPageSize)
-      .map((row) => ({...forecastItem(reading, row), assignee: row.assignee})),
+      .map((row) => ({...buildForecastListItem(reading, row), assignee: row.assignee})),
     total: isReady ? rows.length : null,
     next,
     pager: buildPager(from > 0 ? at({}) : null, next),

@@ -38,7 +38,7 @@ export async function replaceForecast(
  * Lists the stored forecast breaches in a date range, soonest first. `resultId` is null for a record that has no
  * current result yet.
  */
-export const storedForecast = cached((db, visible: SqlCondition, after: Day, until: Day) =>
+export const listStoredForecast = cached((db, visible: SqlCondition, after: Day, until: Day) =>
   db
     .selectFrom('ruleForecast as ruleResult')
     .leftJoin('unit', 'unit.id', 'ruleResult.unitId')

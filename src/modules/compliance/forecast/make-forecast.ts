@@ -32,7 +32,11 @@ export async function makeForecast(deps: Deps, wanted: Day | null = null, option
 }
 
 /** Calculates a forecast from any date without storing it. Like the report of a check, it omits secret records. */
-export async function forecastReport(deps: Deps, until: Day, options: CheckOptions = {}): Promise<PredictedBreach[]> {
+export async function calculateBreachForecast(
+  deps: Deps,
+  until: Day,
+  options: CheckOptions = {},
+): Promise<PredictedBreach[]> {
   const check = await beginCheck(deps, options)
   const all: PredictedBreach[] = []
   for (const ruleSubject of check.subjects.filter(({secret}) => !secret))

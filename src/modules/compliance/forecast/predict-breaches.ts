@@ -11,7 +11,7 @@ import {
   isolateSecretCounts,
   loadFactsForCheck,
 } from '../check-steps.ts'
-import {evaluateRecords, quickOutcome} from '../evaluate-records.ts'
+import {evaluateOutcomeOnly, evaluateRecords} from '../evaluate-records.ts'
 import {occurrenceKey, splitByOccurrence} from '../occurrences.ts'
 import {type FactsSnapshot, nextEventDate, nextRecheckDate, snapshotFacts} from '../recheck-date.ts'
 import type {RecordRange} from '../result.store.ts'
@@ -175,7 +175,7 @@ async function firstBreach(
     for (let day = from; record && day < end; ) {
       const snapshot = snapshotFacts(ruleSubject.subject, record.facts, day, check.calendar)
       if (!snapshot) break
-      const isSuspect = quickOutcome(check, rule, snapshot) === 'breached'
+      const isSuspect = evaluateOutcomeOnly(check, rule, snapshot) === 'breached'
       const [found] = isSuspect ? await evaluateRecords({...check, asOf: day}, ruleSubject, [rule], [record]) : []
       if (found?.outcome === 'breached') {
         const {subject, subjectId, ruleId, unitId, label, missed, occurrence} = found

@@ -1,5 +1,5 @@
 import type {ResultViewContext} from '../result-view.ts'
-import {type LegalFact, shippedLegalFacts} from './legal-source.ts'
+import {getBuiltInLegalFacts, type LegalFact} from './legal-source.ts'
 
 type Language = Pick<ResultViewContext, 'lang' | 't'>
 
@@ -12,7 +12,7 @@ const unreadCertainties: readonly LegalFact['certainty'][] = ['recalled', 'doubt
  */
 export const describeLegalFacts = (codes: string | string[], language: Language) =>
   [...new Set([codes].flat())]
-    .flatMap((code) => shippedLegalFacts().get(code) ?? [])
+    .flatMap((code) => getBuiltInLegalFacts().get(code) ?? [])
     .map((fact) => describeLegalFact(fact, language))
 
 function describeLegalFact({code, statement, instruments, clause, certainty, sources}: LegalFact, {lang, t}: Language) {

@@ -85,6 +85,6 @@ export function loadLegalFacts(folder: string): ReadonlyMap<string, LegalFact> {
  * Returns the statements of law that come with Mukda, keyed by codes such as DP-03. The files are read on first use,
  * not at start-up.
  */
-export const shippedLegalFacts = once(() =>
+export const getBuiltInLegalFacts = once(() =>
   loadLegalFacts(fileURLToPath(new URL('../../../../rules/sources/', import.meta.url))),
 )

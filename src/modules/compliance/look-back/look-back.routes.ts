@@ -9,16 +9,16 @@ import {addDays, addYears, type Day} from '#thai'
 import {buildPager, type Ctx, field, formGroup, parseQueryParams, type Routes, readPageOffset, withQuery} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
-import {type DayRange, readDateChoice, validateDateInRange} from '../day-choice.ts'
-import {checkedDays} from '../day-result.store.ts'
-import {checkDayJob} from '../listener.ts'
+import {type DayRange, readDateQueryAndBuildForm, validateDateInRange} from '../day-choice.ts'
+import {listSeparatelyCheckedDates} from '../day-result.store.ts'
+import {pastDateCheckJobName} from '../listener.ts'
 import {outcomesByUrgency} from '../result.ts'
 import {resultsPageSize} from '../result-list.ts'
 import {buildResultViewContext, type ResultViewContext, resultHeading, resultRecordHref} from '../result-view.ts'
-import {outcomeCounts, outcomeHeadings} from '../rule.page.ts'
-import {visibleResults} from '../visible-results.store.ts'
+import {outcomeHeadings, sumCountsByOutcome} from '../rule.page.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {countResultsOnDate} from '../year.store.ts'
-import {comparedResults, lookBackViews} from './look-back.store.ts'
+import {compareResultsThenAndNow, lookBackViews} from './look-back.store.ts'
 
 const lookBackDateRange = (today: Day): DayRange => ({
   name: 'day',
@@ -36,7 +36,7 @@ export function lookBackRoutes(router: Routes, deps: Deps): void {
     view: 'compliance/look-back/show',
     async page(ctx) {
       const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
-      const {day, form} = readDateChoice(ctx, lookBackDateRange(deps.clock.today()))
+      const {day, form} = readDateQueryAndBuildForm(ctx, lookBackDateRange(deps.clock.today()))
       const title = reading.t('lookBack.title')
       const page = {
         title,
@@ -57,7 +57,8 @@ export function lookBackRoutes(router: Routes, deps: Deps): void {
     },
     fields: {day: field.date()},
     check: ({day}) => validateDateInRange(day, lookBackDateRange(deps.clock.today())),
-    run: ({db, actor: {accountId}}, _, {day}) => scheduleJob(db, {kind: checkDayJob, payload: {day}, accountId}),
+    run: ({db, actor: {accountId}}, _, {day}) =>
+      scheduleJob(db, {kind: pastDateCheckJobName, payload: {day}, accountId}),
     redirect: (id) => `/jobs/${id}`,
     flash: null,
   })
@@ -68,9 +69,9 @@ const cachedCountsOn = cached(countResultsOnDate)
 async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewContext, day: Day) {
   const {db} = deps
   const {t, lang, catalogue} = reading
-  const visible = visibleResults(db, deps, reading.ability)
+  const visible = buildVisibleResultsCondition(db, deps, reading.ability)
   const {firstOn} = await loadCheckState(db)
-  const checkedAt = (await checkedDays(db)).find((each) => each.day === day)?.checkedAt ?? null
+  const checkedAt = (await listSeparatelyCheckedDates(db)).find((each) => each.day === day)?.checkedAt ?? null
   const hasThen = firstOn !== null && firstOn <= day
   const hasNow = checkedAt !== null
   const possible = lookBackViews.filter(
@@ -78,7 +79,7 @@ async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewCont
   )
   const view = possible.find((each) => each === parseQueryParams(ctx).view) ?? possible[0]
   const offset = readPageOffset(ctx)
-  const rows = view ? await comparedResults(db, visible, day, view, {offset, limit: resultsPageSize + 1}) : []
+  const rows = view ? await compareResultsThenAndNow(db, visible, day, view, {offset, limit: resultsPageSize + 1}) : []
   const at = (more: object) => withQuery(compliancePaths.lookBack, {day, view, ...more})
   const next = rows.length > resultsPageSize ? at({from: offset + resultsPageSize}) : null
   const tally = async (title: string, source: 'kept' | 'checked', under: string | null) => ({
@@ -86,7 +87,7 @@ async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewCont
     href: null,
     under,
     doubt: null,
-    counts: outcomeCounts(await cachedCountsOn(db, visible, day, source), reading, null),
+    counts: sumCountsByOutcome(await cachedCountsOn(db, visible, day, source), reading, null),
   })
   function findHeading({ruleId, knownThen, knownNow}: (typeof rows)[number]) {
     const rule = catalogue.rules.get(ruleId)

@@ -27,7 +27,7 @@ const viewConditions = {
 }
 
 /** Lists a date's results as known then and as known now, if either is breached, due or undecided. */
-export function comparedResults(
+export function compareResultsThenAndNow(
   db: Reader,
   visible: Expression<SqlBool>,
   day: Day,

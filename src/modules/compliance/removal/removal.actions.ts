@@ -8,17 +8,17 @@ import type {ResultDifference} from '../result.ts'
 import {secretRuleSubjectNames} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
 import {
-  earlierGrounds,
   findLastRecordEditor,
   findLawChangeAuthor,
+  listEarlierBreachReasons,
   listRemovalsAwaitingAlert,
   markRemovalsAlerted,
 } from './removal.store.ts'
 import {
   classifyRecordChange,
-  detectLawCause,
+  detectRuleOrSettingCause,
   isStillBreach,
-  type LawCause,
+  type NonRecordRemovalCause,
   type RemovalCause,
   type RemovedBreach,
 } from './removal.ts'
@@ -70,7 +70,7 @@ async function findRemovalCause(
   const found = differing.get(breach.id)
   const {subject, ruleId, dueOn} = breach
   const isNew = breach.since >= check.asOf
-  async function byLaw(cause: LawCause) {
+  async function byLaw(cause: NonRecordRemovalCause) {
     const author = await findLawChangeAuthor(db, cause, ruleId, check.before.asOf ?? check.asOf)
     // A breach is not logged if it first appeared today and was removed by a change of rules or settings that raised no
     // alert. That combination means that the office is still being set up.
@@ -88,9 +88,9 @@ async function findRemovalCause(
   // The date on which the office's records begin decides which periods of a recurring duty are checked. If such a
   // period's breach disappears after the configuration changed, that setting is taken as the cause.
   if (isPeriod && isLawNew && (!found || (!editor && found.fingerprint === breach.fingerprint))) return byLaw('setting')
-  const ofLaw = found && (isLawNew || !editor) && detectLawCause(breach, found)
+  const ofLaw = found && (isLawNew || !editor) && detectRuleOrSettingCause(breach, found)
   if (ofLaw) return byLaw(ofLaw)
-  const earlier = (await earlierGrounds(db, breach)).map(({grounds}) => grounds)
+  const earlier = (await listEarlierBreachReasons(db, breach)).map(({grounds}) => grounds)
   const ownCause = found ? classifyRecordChange(rule, breach, found, earlier) : 'withdrawn'
   const cause = isShiftedByAct(breach, differing) ? 'recorded' : ownCause
   if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? toRemovalCause(cause, editor, false) : null
@@ -110,7 +110,7 @@ const isRuleVersionReplaced = ({periods}: CheckContext, {ruleId, fingerprint}: R
  * Whether a breach disappeared because a Mukda update changed the rule. This is asked when no user is known to have
  * changed it. The other possibility is an earlier change by the office that has only now come into force.
  */
-function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: LawCause): boolean {
+function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: NonRecordRemovalCause): boolean {
   const {ruleId, asOf} = breach
   const changes = check.deps.officeLaw.changes.filter((change) => change.ruleId === ruleId)
   if (changes.some(({kind, fromDay}) => kind === 'add' || fromDay > asOf)) return false

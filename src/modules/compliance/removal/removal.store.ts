@@ -3,9 +3,9 @@ import type {Reader, Writer} from '#core'
 import type {Day} from '#thai'
 import {pickResultKey} from '../follow-up/follow-up.ts'
 import type {RuleResultTable} from '../tables.ts'
-import type {LawCause} from './removal.ts'
+import type {NonRecordRemovalCause} from './removal.ts'
 
-export const earlierGrounds = (db: Reader, breach: RuleResultTable) =>
+export const listEarlierBreachReasons = (db: Reader, breach: RuleResultTable) =>
   db
     .selectFrom('ruleResultPast')
     .select('grounds')
@@ -34,7 +34,7 @@ export async function findLastRecordEditor(db: Reader, {subject, subjectId}: Rul
  */
 export async function findLawChangeAuthor(
   db: Reader,
-  cause: LawCause,
+  cause: NonRecordRemovalCause,
   ruleId: string,
   since: Day,
 ): Promise<string | null> {

@@ -1,7 +1,7 @@
 // Classifies why a breach is no longer reported. A breach can disappear only during a compliance check. The check
 // therefore decides whether the duty was really fulfilled, or whether the breach only vanished, for example because a
 // date or a rule was changed.
-import {isReference, listRuleComparisons, type Rule} from '#core/rules'
+import {isFactReference, listRuleComparisons, type Rule} from '#core/rules'
 import type {Day} from '#thai'
 import {parseGrounds} from '../grounds.ts'
 import {comparesRecordedDates} from '../records-begin.ts'
@@ -15,14 +15,21 @@ declare module '#core' {
 }
 
 /** The causes of removal in which the record is unchanged but is evaluated differently. */
-export const lawCauses = ['rule', 'setting', 'holiday', 'release'] as const
-export type LawCause = (typeof lawCauses)[number]
+export const nonRecordRemovalCauses = ['rule', 'setting', 'holiday', 'release'] as const
+export type NonRecordRemovalCause = (typeof nonRecordRemovalCauses)[number]
 
 /**
  * The reason why a breach is no longer reported. The labels are the messages `statement.cause.<cause>`. The causes
  * `release`, `recorded`, `renewed` and `lapsed` raise no alert.
  */
-export type RemovalCause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
+export type RemovalCause =
+  | NonRecordRemovalCause
+  | 'withdrawn'
+  | 'exempted'
+  | 'redated'
+  | 'recorded'
+  | 'renewed'
+  | 'lapsed'
 
 /**
  * A log entry for a breach that is no longer reported. `changedBy` is the account that last changed the record, rule or
@@ -44,7 +51,10 @@ export type RemovedBreach = ResultRefColumns & {
 export const isStillBreach = (breach: RuleResultTable, found: EvaluatedResult | undefined): boolean =>
   found?.outcome === 'breached' && (breach.missed !== null || found.missed === null)
 
-export function detectLawCause(breach: RuleResultTable, found: EvaluatedResult): LawCause | null {
+export function detectRuleOrSettingCause(
+  breach: RuleResultTable,
+  found: EvaluatedResult,
+): NonRecordRemovalCause | null {
   if (parseGrounds(found.grounds, breach.asOf).missing.recordsBeginOn) return 'setting'
   return found.fingerprint !== breach.fingerprint || found.outcome === 'breached' ? 'rule' : null
 }
@@ -55,7 +65,7 @@ const isRecurringRule = ({versions}: Rule): boolean =>
     ({nextOn, requires}) =>
       nextOn.length > 0 ||
       listRuleComparisons(requires).every(
-        ({fact, value}) => fact === 'asOf' || (isReference(value) && value.fact === 'asOf'),
+        ({fact, value}) => fact === 'asOf' || (isFactReference(value) && value.fact === 'asOf'),
       ),
   )
 

@@ -21,7 +21,7 @@ import {
 } from './edition.ts'
 import {readOfficeFigures, readSecretTallies, requireComplianceYear} from './figures.ts'
 import type {StatementRemedies, StatementRule} from './statement.ts'
-import {writeStatement} from './statement-text.ts'
+import {buildStatementText} from './statement-text.ts'
 
 /**
  * Begins a year's statement or, if that is signed, its next edition with the same texts.
@@ -97,7 +97,7 @@ export async function proposeStatementEdition(
     })),
   )
   const {office} = await loadOfficeNames(deps, db, row.unitId)
-  const document = JSON.stringify(writeStatement(figures, row, office))
+  const document = JSON.stringify(buildStatementText(figures, row, office))
   await statementEditions.change(tx, row, {state: 'proposed', figures: JSON.stringify(figures), document}, 'proposed')
   return submitForApproval(tx, deps, {matter: statementMatter, subjectId: id, ...routing})
 }

@@ -7,16 +7,16 @@ import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {listStatementEditions} from './edition.store.ts'
 import {
-  crumbsOfYear,
+  buildComplianceYearCrumbs,
   editionPath,
-  editionTitle,
+  formatStatementEditionTitle,
   parseStatementRemedies,
   type StatementEdition,
   statementSubject,
 } from './edition.ts'
 import {
   buildRuleReport,
-  failureParts,
+  failureReportSections,
   formatNonZeroCounts,
   proposeConclusion,
   type RuleReport,
@@ -34,7 +34,7 @@ export const describeStatementState = (
 ): string => (signedOn ? t('statement.signedOn', {day: signedOn}) : t(`statement.state.${state}`))
 
 /** The tables of `compliance/statement/_rules`. The rarer columns share one cell, so that a row fits a small screen. */
-export const ruleTables = (report: RuleReport, t: Translate) =>
+export const buildStatementRuleTables = (report: RuleReport, t: Translate) =>
   (['judged', 'enforced'] as const)
     .filter((part) => report[part].length > 0)
     .map((part) => ({
@@ -88,7 +88,7 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
   const link = (isShown: boolean, key: string, href: string, icon: string) =>
     isShown ? [{label: t(key), href, icon}] : []
   return {
-    ...pageHead(editionTitle(row, t), ...crumbsOfYear(fiscalYear, t)),
+    ...pageHead(formatStatementEditionTitle(row, t), ...buildComplianceYearCrumbs(fiscalYear, t)),
     state,
     badge: {tone: tones[state], label: describeStatementState(row, t)},
     basis: t(`statement.basis.${figures.source}`, {day: figures.countedOn}),
@@ -120,7 +120,7 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
     proposedConclusion: mayEdit && row.conclusion ? proposeConclusion(figures) : null,
     remarks: row.remarks,
     summary: summariseStatementFigures(figures, lang),
-    failures: failureParts
+    failures: failureReportSections
       .filter((part) => report[part].length > 0)
       .map((part) => ({
         id: part,
@@ -131,7 +131,7 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
           edit: mayEdit ? `${path}/remedies/${line.id}` : null,
         })),
       })),
-    ruleTables: ruleTables(report, t),
+    ruleTables: buildStatementRuleTables(report, t),
     scope: figures.scope[lang],
     editions: [
       ...editions.map((each) =>

@@ -15,7 +15,7 @@ import {
 import {listStatementEditions, statementEditions} from './edition.store.ts'
 import {
   assertStatementDraft,
-  crumbsOfYear,
+  buildComplianceYearCrumbs,
   editionPath,
   parseStatementRemedies,
   type StatementEdition,
@@ -26,7 +26,7 @@ import {proposeConclusion, proposeRemedy, proposeRemedyOwner} from './rule-repor
 import {figuresOfEdition, statementApproval} from './statement.paper.ts'
 
 const editionRoute = editionPath(':id')
-const reason = field.omissible(field.textarea(500, {help: true}))
+const reason = field.asRemovableField(field.textarea(500, {help: true}))
 
 /**
  * Returns null if the user left Mukda's suggested text unchanged. The text is then not stored, so it is generated
@@ -42,20 +42,20 @@ export const editionRoutes: DefinePages = (router, deps) => {
     const {year} = await requireComplianceYear(deps, db, ctx.params.year)
     return {year, latest: (await listStatementEditions(db, year))[0]}
   }
-  formGroup<{year: number}>(router, deps, {messages: 'statement', above: ({year}, t) => crumbsOfYear(year, t)})(
-    'begin',
-    {
-      path: '/compliance/years/:year/statement/new',
-      load: loadYear,
-      elsewhere: ({latest}) => (latest && latest.state !== 'signed' ? editionPath(latest.id) : null),
-      fields: {reason},
-      adapt: ({latest}) => ({reason: latest?.state === 'signed' ? reason : null}),
-      page: ({latest}, t) => (latest ? {title: t('statement.correct'), lead: t('statement.correctLead')} : {}),
-      run: (tx, {year}, input) => beginStatementEdition(tx, year, input.reason),
-      redirect: editionPath,
-      created: true,
-    },
-  )
+  formGroup<{year: number}>(router, deps, {
+    messages: 'statement',
+    above: ({year}, t) => buildComplianceYearCrumbs(year, t),
+  })('begin', {
+    path: '/compliance/years/:year/statement/new',
+    load: loadYear,
+    elsewhere: ({latest}) => (latest && latest.state !== 'signed' ? editionPath(latest.id) : null),
+    fields: {reason},
+    adapt: ({latest}) => ({reason: latest?.state === 'signed' ? reason : null}),
+    page: ({latest}, t) => (latest ? {title: t('statement.correct'), lead: t('statement.correctLead')} : {}),
+    run: (tx, {year}, input) => beginStatementEdition(tx, year, input.reason),
+    redirect: editionPath,
+    created: true,
+  })
 
   const load = loadById(deps, statementEditions, 'propose')
   async function loadWithConclusion(ctx: Ctx) {
@@ -77,7 +77,7 @@ export const editionRoutes: DefinePages = (router, deps) => {
   const form = formGroup<StatementEdition>(router, deps, {
     messages: 'statement',
     above: ({id, fiscalYear}, t) => [
-      ...crumbsOfYear(fiscalYear, t),
+      ...buildComplianceYearCrumbs(fiscalYear, t),
       {label: t('statement.one'), href: editionPath(id)},
     ],
   })

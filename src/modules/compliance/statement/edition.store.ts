@@ -1,11 +1,11 @@
 import {buildNameLookup, cached, entity, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
-import {editionPath, editionTitle, statementAbilities, statementSubject} from './edition.ts'
+import {editionPath, formatStatementEditionTitle, statementAbilities, statementSubject} from './edition.ts'
 import {type ResultTally, readFrozenTally} from './statement.ts'
 
 export const statementEditions = entity('complianceStatement', {
   subject: statementSubject,
   event: 'compliance.statement',
-  name: buildNameLookup('complianceStatement', (row) => editionTitle(row, translator('th'))),
+  name: buildNameLookup('complianceStatement', (row) => formatStatementEditionTitle(row, translator('th'))),
   page: {label: 'statement.one', messages: 'statement', href: editionPath, abilities: statementAbilities},
   unlogged: ['state', 'remedies', 'figures', 'document'],
 })
@@ -29,7 +29,7 @@ export const deleteSecretResults = (db: Writer, statementId: string) =>
  * Loads the counts of secret results that were saved with a compliance statement, limited to the records that the user
  * may see today. Even a user with an oversight role may be excluded from a particular case.
  */
-export async function frozenSecretTallies(
+export async function loadSavedSecretCounts(
   db: Reader,
   statementId: string,
   visible: SqlCondition,

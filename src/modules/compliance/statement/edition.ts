@@ -1,7 +1,7 @@
 // An edition of the office's statement of compliance. A year has one statement, and each correction is a new edition.
 import type {DefineAbilities, Translate} from '#core'
 import {conflict, readJson} from '#lib'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import type {Day} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import type {StatementRemedies} from './statement.ts'
@@ -70,12 +70,12 @@ export const editionPath = (id: string): string => `/compliance/statements/${id}
 export const parseStatementRemedies = ({remedies}: StatementStaffTexts): StatementRemedies =>
   readJson<StatementRemedies>(remedies ?? '{}')
 
-export const editionTitle = (
+export const formatStatementEditionTitle = (
   {fiscalYear: year, edition}: Pick<StatementEdition, 'fiscalYear' | 'edition'>,
   t: Translate,
 ) => (edition > 1 ? t('statement.laterTitle', {year, edition}) : t('statement.title', {year}))
 
-export const crumbsOfYear = (year: number, t: Translate) => [
+export const buildComplianceYearCrumbs = (year: number, t: Translate) => [
   {label: t('compliance.title'), href: compliancePaths.overview},
   {label: t('compliance.year.one', {year}), href: compliancePaths.year(year)},
 ]
@@ -101,5 +101,5 @@ export const statementAbilities: DefineAbilities = ({allow, provinces}) => {
   })
   allow('inspect', statementSubject, {unitId: {$in: provinces(...annexReaders)}})
   allow('propose', statementSubject, {unitId: {$in: provinces(...preparers)}})
-  allow(proposerActions, 'Decision', {matter: statementMatter, unitId: {$in: provinces(...preparers)}})
+  allow(approvalSubmitterPermissions, 'Decision', {matter: statementMatter, unitId: {$in: provinces(...preparers)}})
 }

@@ -3,19 +3,24 @@
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Deps, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import {type Rule, ruleAuthorities} from '#core/rules'
-import {isPracticeDeparture} from '#core/rules/engine'
+import {isBreachOfPracticeOnly} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {currentRuleCatalogue, listRulesOfSubject, ruleCatalogueOnDate} from '../catalogue.ts'
 import {loadCheckState} from '../check.store.ts'
-import {checkedDays} from '../day-result.store.ts'
+import {listSeparatelyCheckedDates} from '../day-result.store.ts'
 import {draftWarningCondition} from '../drafts.store.ts'
 import {ruleAuthority} from '../result-list.ts'
 import {formatBreachTitle} from '../result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
-import {visibleResults} from '../visible-results.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from '../year.ts'
-import {describeStatementScope, describeUnseenRules, readRemovals} from './left-out.ts'
-import {disciplinaryRuleIds, isWhollySecret, nonSecretResultCondition, secretResultCondition} from './secrecy.store.ts'
+import {describeStatementScope, describeUnseenRules, loadRemovedBreaches} from './left-out.ts'
+import {
+  areAllSubjectResultsSecret,
+  disciplinaryRuleIds,
+  nonSecretResultCondition,
+  secretResultCondition,
+} from './secrecy.store.ts'
 import {countStatementResults, type ResultGroup} from './statement.store.ts'
 import {inBothLanguages, type ResultTally, type StatementFigures, type StatementRule} from './statement.ts'
 
@@ -28,7 +33,7 @@ export async function requireComplianceYear({clock}: Deps, db: Reader, yearText:
   const year = parseStartedFiscalYear(String(yearText), today)
   if (year === null) throw notFound()
   const {firstOn} = await loadCheckState(db)
-  const period = resolveComplianceYear(year, {firstOn, days: await checkedDays(db), today})
+  const period = resolveComplianceYear(year, {firstOn, days: await listSeparatelyCheckedDates(db), today})
   if (period.source === 'none') throw notFound()
   return period
 }
@@ -65,7 +70,7 @@ function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGr
     Number(isLater) === 1 && !isDeepStrictEqual(rule.citation, currentRuleCatalogue(deps).rules.get(rule.id)?.citation)
   const version = rule.versions.at(-1)?.from ?? null
   return (
-    (outcome === 'due' || isConfirmedSince) && isPracticeDeparture(rule, {outcome: 'breached', version, reasons: []})
+    (outcome === 'due' || isConfirmedSince) && isBreachOfPracticeOnly(rule, {outcome: 'breached', version, reasons: []})
   )
 }
 
@@ -142,7 +147,7 @@ function describeRules(deps: Deps, {asOf}: ComplianceYear, listsEnforced: boolea
           listsEnforced &&
           !secretRules.includes(rule.id) &&
           rule.enforced !== undefined &&
-          subjects.some((each) => !isWhollySecret(deps.modules, each)),
+          subjects.some((each) => !areAllSubjectResultsSecret(deps.modules, each)),
       }
     })
     .sort((one, other) => placeOf(one) - placeOf(other))
@@ -169,7 +174,7 @@ export async function readOfficeFigures(deps: Deps, db: Reader, year: number): P
     ...datesOf(deps, period),
     rules: describeRules(deps, period, true),
     tallies: await withUnitNames(deps, db, anonymous),
-    removals: (await readRemovals(deps, db, period, open)).map(({removal}) => removal),
+    removals: (await loadRemovedBreaches(deps, db, period, open)).map(({removal}) => removal),
     scope: inBothLanguages((t, lang) => [t('statement.officeScope'), t('statement.secretScope'), ...limits[lang]]),
   }
 }
@@ -190,7 +195,7 @@ export async function readVisibleFigures(
   const {db} = deps
   const secret = secretRuleSubjectNames(deps.modules)
   const secretRules = disciplinaryRuleIds(deps)
-  const visible = await readTallies(deps, db, period, visibleResults(db, deps, ability), 'unit_id')
+  const visible = await readTallies(deps, db, period, buildVisibleResultsCondition(db, deps, ability), 'unit_id')
   const {counted = [], leftOut = []} = Object.groupBy(
     visible.filter(({subject}) => !secret.includes(subject)),
     ({isDraft, tally}) => (isDraft || secretRules.includes(tally.ruleId) ? 'leftOut' : 'counted'),
@@ -220,7 +225,7 @@ export async function readExtractFigures(
   const unseen = describeUnseenRules(deps, ability)
   return {
     ...(await readVisibleFigures(deps, ability, period)),
-    removals: (await readRemovals(deps, db, period, visibleResults(db, deps, ability)))
+    removals: (await loadRemovedBreaches(deps, db, period, buildVisibleResultsCondition(db, deps, ability)))
       .filter(({row}) => !secretRules.includes(row.ruleId))
       .map(({removal}) => removal),
     scope: inBothLanguages((t, lang) => [unseen[lang], t('statement.scope'), ...limits[lang]]),

@@ -18,7 +18,7 @@ import {inBothLanguages, type StatementRemoval} from './statement.ts'
  * Loads the breaches that ceased to be reported during a year, for example because a record or rule was changed. In
  * each entry, `row` identifies the record and the user who changed it, and `removal` is a description without names.
  */
-export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: ComplianceYear, among: SqlCondition) {
+export async function loadRemovedBreaches(deps: Deps, db: Reader, {year, asOf}: ComplianceYear, among: SqlCondition) {
   const rows = await listRemovalsInPeriod(db, among, draftRemovalCondition(db, deps), fiscalYearStart(year), asOf)
   const all = rows.filter(({isKnown}) => Number(isKnown))
   // An office's own rule leaves the catalogue when it is revoked, so its title is then taken from its change.

@@ -47,10 +47,10 @@ export function proposeRemedyOwner(tallies: readonly ResultTally[], {id, keepers
 }
 
 export type RuleReport = ReturnType<typeof buildRuleReport>
-export type RuleLine = RuleReport['judged'][number]
+export type RuleReportRow = RuleReport['judged'][number]
 
 /** The parts of a report that list failures, in the order in which they are shown. */
-export const failureParts = ['law', 'practice', 'older'] as const
+export const failureReportSections = ['law', 'practice', 'older'] as const
 
 /**
  * Builds the tables of a statement, with one line for each rule. A breach of a rule that Mukda enforces is listed under

@@ -3,7 +3,7 @@ import {type Expression, sql} from 'kysely'
 import {compileSqlCondition, type Module, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
-import {type LawDeps, shippedCatalogue} from '../catalogue.ts'
+import {type LawDeps, loadBuiltInRuleCatalogue} from '../catalogue.ts'
 import {usedRuleFacts} from '../rule-facts.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 
@@ -34,7 +34,7 @@ const nonSecretRecordQueries: Partial<Record<Subject, Expression<unknown>>> = {
  * Whether all results of a subject are treated as secret. That includes a type that can be secret but has no entry in
  * `nonSecretRecordQueries`.
  */
-export const isWhollySecret = (modules: readonly Module[], {secret, record}: RuleSubject): boolean =>
+export const areAllSubjectResultsSecret = (modules: readonly Module[], {secret, record}: RuleSubject): boolean =>
   secret === true ||
   modules.some(({discreet, records}) => discreet && records?.[record]) ||
   (recordKinds({modules}).get(record)?.isSecret !== undefined && !nonSecretRecordQueries[record])
@@ -53,7 +53,7 @@ export function disciplinaryRuleIds(deps: LawDeps): string[] {
   const names = listRuleSubjects(deps.modules).flatMap(({subject: {facts}}) =>
     Object.keys(facts).filter((name) => facts[name]?.disciplinary),
   )
-  const shipped = [...shippedCatalogue(deps).rules.values()].filter(
+  const shipped = [...loadBuiltInRuleCatalogue(deps).rules.values()].filter(
     (rule) => rule.id !== eligibilityRule && usedRuleFacts(rule).some((name) => names.includes(name)),
   )
   const changes = deps.officeLaw.changes.filter(({content}) => names.some((name) => readsFact(content, name)))
@@ -70,7 +70,7 @@ const readsFact = (content: string, name: string): boolean => new RegExp(`"${nam
 export function nonSecretResultCondition(db: Reader, deps: LawDeps): SqlCondition {
   const {modules} = deps
   const parts = listRuleSubjects(modules)
-    .filter((each) => !isWhollySecret(modules, each))
+    .filter((each) => !areAllSubjectResultsSecret(modules, each))
     .map(({subject, record, duty}) =>
       nonSecretRecordQueries[record] && !duty
         ? sql`(rule_result.subject = ${subject.name} and exists (${nonSecretRecordQueries[record]}))`

@@ -2,14 +2,14 @@
 import {type Deps, translator} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import type {PageReader} from '#web'
-import {visibleResults} from '../visible-results.store.ts'
-import {frozenSecretTallies} from './edition.store.ts'
+import {buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {loadSavedSecretCounts} from './edition.store.ts'
 import {editionPath, type StatementEdition} from './edition.ts'
 import {readSecretTallies, requireComplianceYear} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
-import {figuresOfEdition, statementSheet} from './statement.paper.ts'
+import {buildPrintedStatement, figuresOfEdition} from './statement.paper.ts'
 import {inBothLanguages, type StatementFigures} from './statement.ts'
-import {writeExtractOrAnnex} from './statement-text.ts'
+import {buildExtractOrAnnexText} from './statement-text.ts'
 
 const thai = translator('th')
 
@@ -17,7 +17,7 @@ const thai = translator('th')
  * Builds a compliance statement's secret annex from the secret results that the user may see. Also returns notes on how
  * those results have changed since the statement was submitted.
  */
-export async function drawSecretAnnex(
+export async function buildSecretAnnex(
   deps: Deps,
   {ability, lang, t}: PageReader,
   row: StatementEdition,
@@ -25,26 +25,26 @@ export async function drawSecretAnnex(
 ) {
   const {db} = deps
   const {id, edition, state, signedOn, recordedByName: author} = row
-  const visible = visibleResults(db, deps, ability)
+  const visible = buildVisibleResultsCondition(db, deps, ability)
   const period = await requireComplianceYear(deps, db, row.fiscalYear)
   const current = (await readSecretTallies(deps, db, period, visible)).map(({tally}) => tally)
   const open = await figuresOfEdition(deps, db, row)
   const figures: StatementFigures = {
     ...open,
     rules: open.rules.map((rule) => ({...rule, isAlwaysListed: false})),
-    tallies: state === 'draft' ? current : await frozenSecretTallies(db, id, visible),
+    tallies: state === 'draft' ? current : await loadSavedSecretCounts(db, id, visible),
     removals: [],
     scope: inBothLanguages((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
   }
   const notice = signedOn ? thai('statement.annex.signed', {day: signedOn}) : thai('statement.annex.unsigned')
-  const text = writeExtractOrAnnex(
+  const text = buildExtractOrAnnexText(
     figures,
     replacedBy ? `${replacedBy} · ${notice}` : notice,
     (await loadOfficeNames(deps, db, row.unitId)).office,
   )
   const differences = compareFigures(figures, {...figures, tallies: current}, lang)
   return {
-    model: statementSheet(figures, text, {
+    model: buildPrintedStatement(figures, text, {
       kind: 'annex',
       title: thai('statement.name.annex'),
       author,

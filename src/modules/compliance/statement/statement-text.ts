@@ -17,13 +17,19 @@ import {formatNumber} from '#thai'
 import {parseStatementRemedies, type StatementStaffTexts} from './edition.ts'
 import {
   buildRuleReport,
-  failureParts,
+  failureReportSections,
   proposeConclusion,
-  type RuleLine,
   type RuleReport,
+  type RuleReportRow,
   summariseStatementFigures,
 } from './rule-report.ts'
-import {failureColumns, removalLine, ruleColumns, type StatementCounts, type StatementFigures} from './statement.ts'
+import {
+  buildRemovedBreachRow,
+  failureColumns,
+  ruleTableCountColumns,
+  type StatementCounts,
+  type StatementFigures,
+} from './statement.ts'
 
 const t = translator('th')
 
@@ -41,12 +47,12 @@ export type StatementText = z.infer<typeof statementTextSchema>
 
 export const readStatementText = frozenJsonReader('statement text', statementTextSchema)
 
-const withDoubt = (title: string, {doubt}: RuleLine) => (doubt ? `${title} (${doubt})` : title)
+const withDoubt = (title: string, {doubt}: RuleReportRow) => (doubt ? `${title} (${doubt})` : title)
 
 const alwaysPrinted: readonly string[] = ['checked', 'met', 'late', 'open']
 
 function ruleTable(
-  rules: RuleLine[],
+  rules: RuleReportRow[],
   title: 'name' | 'breachTitle',
   counts: readonly (keyof StatementCounts)[],
   texts: ('owner' | 'remedy' | 'enforced')[],
@@ -67,7 +73,7 @@ function ruleTable(
 
 /** Counts the removed breaches by rule and cause. */
 function removalTable({removals}: StatementFigures): DocumentBlock {
-  const described = removals.map((removal) => removalLine(removal, 'th'))
+  const described = removals.map((removal) => buildRemovedBreachRow(removal, 'th'))
   const groups = Map.groupBy(described, ({rule, cause}) => `${rule}\n${cause}`)
   return {
     kind: 'table',
@@ -81,7 +87,7 @@ function removalTable({removals}: StatementFigures): DocumentBlock {
 }
 
 function annexBlocks(figures: StatementFigures, report: RuleReport): DocumentBlock[] {
-  const failed = failureParts.filter((part) => report[part].length > 0)
+  const failed = failureReportSections.filter((part) => report[part].length > 0)
   return [
     headingBlock('บัญชีแนบท้าย 1 ข้อบกพร่อง ผู้รับผิดชอบ และแนวทางแก้ไข'),
     ...(failed.length === 0 ? [textBlock(t('statement.none'))] : []),
@@ -96,11 +102,11 @@ function annexBlocks(figures: StatementFigures, report: RuleReport): DocumentBlo
     ...(report.judged.length === 0 ? [textBlock(t('statement.none'))] : []),
     ...[...Map.groupBy(report.judged, ({authority}) => authority)].flatMap(([authority, rules]) => [
       headingBlock(authority),
-      ruleTable(rules, 'name', ruleColumns, ['owner']),
+      ruleTable(rules, 'name', ruleTableCountColumns, ['owner']),
     ]),
     headingBlock(`บัญชีแนบท้าย 3 ${t('statement.part.enforced')}`),
     textBlock(t('statement.enforcedNote')),
-    ruleTable(report.enforced, 'name', ruleColumns, ['enforced']),
+    ruleTable(report.enforced, 'name', ruleTableCountColumns, ['enforced']),
     ...(figures.removals.length > 0
       ? [
           headingBlock(`บัญชีแนบท้าย 4 ${t('statement.removed')}`),
@@ -121,7 +127,11 @@ function summaryBlocks(figures: StatementFigures): DocumentBlock[] {
   ]
 }
 
-export function writeStatement(figures: StatementFigures, written: StatementStaffTexts, office: string): StatementText {
+export function buildStatementText(
+  figures: StatementFigures,
+  written: StatementStaffTexts,
+  office: string,
+): StatementText {
   const report = buildRuleReport(figures, parseStatementRemedies(written), 'th')
   return {
     office,
@@ -149,7 +159,7 @@ export function writeStatement(figures: StatementFigures, written: StatementStaf
  * Builds the text of a user's extract of the compliance statement, or of its secret annex. The content of both depends
  * on what the user may see, so they carry an explanatory notice instead of a conclusion.
  */
-export const writeExtractOrAnnex = (figures: StatementFigures, notice: string, office: string): StatementText => ({
+export const buildExtractOrAnnexText = (figures: StatementFigures, notice: string, office: string): StatementText => ({
   office,
   summary: [textBlock(notice), headingBlock('1. ผลการตรวจโดยสรุป'), ...summaryBlocks(figures)],
   details: [headingBlock('2. ขอบเขต'), ...figures.scope.th.map(textBlock)],

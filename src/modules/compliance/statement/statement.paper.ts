@@ -13,20 +13,26 @@ import {
 import {type DocumentTemplate, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
-import {unitNames} from '../result-list.store.ts'
+import {loadUnitNamesById} from '../result-list.store.ts'
 import {applyStatementDecision, proposeStatementEdition, undoStatementSignature} from './edition.actions.ts'
 import {statementEditionById} from './edition.store.ts'
-import {editionPath, editionTitle, type StatementEdition, statementMatter, statementSubject} from './edition.ts'
+import {
+  editionPath,
+  formatStatementEditionTitle,
+  type StatementEdition,
+  statementMatter,
+  statementSubject,
+} from './edition.ts'
 import {readOfficeFigures} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
 import {
+  buildRemovedBreachRow,
   countTallies,
   readStatementFigures,
-  removalLine,
   type StatementFigures,
   sumStatementTotals,
 } from './statement.ts'
-import {readStatementText, type StatementText, writeStatement} from './statement-text.ts'
+import {buildStatementText, readStatementText, type StatementText} from './statement-text.ts'
 
 const t = translator('th')
 
@@ -42,7 +48,7 @@ type SheetHead = {
   signedOn?: Day | null
 }
 
-export function statementSheet(
+export function buildPrintedStatement(
   figures: StatementFigures,
   {office, summary, details, annex}: StatementText,
   head: SheetHead,
@@ -73,7 +79,7 @@ export function statementSheet(
     signedOn: signedOn && formatDay(signedOn, 'th', 'long'),
     ...sumStatementTotals(figures, t),
     leftOut: figures.leftOut ? countTallies(figures.leftOut) : null,
-    removed: figures.removals.map((removal) => removalLine(removal, 'th')),
+    removed: figures.removals.map((removal) => buildRemovedBreachRow(removal, 'th')),
     blocks: toBlockViews([...summary, ...details]),
     annex: toBlockViews(annex),
   }
@@ -92,7 +98,7 @@ export const compareEditionWithRecords = async (deps: Deps, db: Reader, row: Sta
     ? compareFigures(readStatementFigures(row.figures), await readOfficeFigures(deps, db, row.fiscalYear), lang)
     : []
 
-export async function governorSignature(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
+export async function buildGovernorSignatureLines(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
   return [
     formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)),
     formatOfficePosition('governor', await loadOfficeNames(deps, db, unitId)),
@@ -102,7 +108,7 @@ export async function governorSignature(deps: Deps, db: Reader, unitId: string):
 async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: StatementEdition): Promise<string[]> {
   const [request] = state === 'signed' ? await listRecordDecisions(db, statementSubject, id) : []
   const step = request && (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
-  if (!step?.signature) return governorSignature(deps, db, unitId)
+  if (!step?.signature) return buildGovernorSignatureLines(deps, db, unitId)
   return [...readSignatureLines(step.signature), ...(step.onPaper === 1 ? [] : ['ลงนามในระบบ'])]
 }
 
@@ -111,9 +117,9 @@ async function editionSheet(deps: Deps, db: Reader, row: StatementEdition, signa
   const figures = await figuresOfEdition(deps, db, row)
   const text = document
     ? readStatementText(document)
-    : writeStatement(figures, row, (await loadOfficeNames(deps, db, unitId)).office)
-  const title = editionTitle(row, t)
-  return statementSheet(figures, text, {
+    : buildStatementText(figures, row, (await loadOfficeNames(deps, db, unitId)).office)
+  const title = formatStatementEditionTitle(row, t)
+  return buildPrintedStatement(figures, text, {
     kind: 'statement',
     title,
     author,
@@ -154,10 +160,10 @@ export const statementApproval: ApprovalKind = {
     const row = await statementEditionById(db, id)
     if (!row?.document) return null
     const {summary, details, annex} = readStatementText(row.document)
-    const title = editionTitle(row, t)
+    const title = formatStatementEditionTitle(row, t)
     return {
       unitId: row.unitId,
-      unitName: (await unitNames(db, [row.unitId])).get(row.unitId) ?? '',
+      unitName: (await loadUnitNamesById(db, [row.unitId])).get(row.unitId) ?? '',
       title,
       amount: null,
       document: {

@@ -1,7 +1,7 @@
 // The pages, documents and workbooks of the statement of compliance.
 import {can, type Deps, translator} from '#core'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
-import {historyModel, loadTimeline} from '#services/history'
+import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {readSetting} from '#services/settings'
 import {type Ctx, type DefinePages, getPageReader, loadById, parseQueryParams, show, translatorFor} from '#web'
 import {findRootUnitId} from '../office-parameter.store.ts'
@@ -10,24 +10,24 @@ import {editionRoutes} from './edition.routes.ts'
 import {listStatementEditions, statementEditions} from './edition.store.ts'
 import {
   editionPath,
-  editionTitle,
   emptyStaffTexts,
+  formatStatementEditionTitle,
   parseStatementRemedies,
   type StatementEdition,
   statementSubject,
 } from './edition.ts'
 import {readExtractFigures, readOfficeFigures, requireComplianceYear} from './figures.ts'
 import {removedBreachesPage} from './removed.page.ts'
-import {drawSecretAnnex} from './secret-annex.ts'
+import {buildSecretAnnex} from './secret-annex.ts'
 import {
+  buildGovernorSignatureLines,
+  buildPrintedStatement,
   compareEditionWithRecords,
   figuresOfEdition,
-  governorSignature,
   statementDocument,
-  statementSheet,
   statementView,
 } from './statement.paper.ts'
-import {writeExtractOrAnnex, writeStatement} from './statement-text.ts'
+import {buildExtractOrAnnexText, buildStatementText} from './statement-text.ts'
 import {sendStatementWorkbook} from './workbook.ts'
 
 const thai = translator('th')
@@ -45,7 +45,7 @@ export const statementRoutes: DefinePages = (router, deps) => {
     const row = await load(ctx)
     show(ctx, deps, 'compliance/statement/show', {
       ...(await editionPage(deps, getPageReader(ctx, deps), row)),
-      ...historyModel(await loadTimeline(deps, ctx.state.caller, statementSubject, row.id, ctx.state.lang)),
+      ...toHistoryViewModel(await loadTimeline(deps, ctx.state.caller, statementSubject, row.id, ctx.state.lang)),
     })
   })
   router.get(`${editionRoute}/print`, async (ctx) => printEdition(ctx, deps, await load(ctx)))
@@ -54,7 +54,7 @@ export const statementRoutes: DefinePages = (router, deps) => {
     const row = await loadById(deps, statementEditions, 'inspect')(ctx)
     const later = await findReplacement(deps, row)
     const replacedBy = later && thai('statement.replacedBy', later.values)
-    const {model, notes} = await drawSecretAnnex(deps, getPageReader(ctx, deps), row, replacedBy)
+    const {model, notes} = await buildSecretAnnex(deps, getPageReader(ctx, deps), row, replacedBy)
     await showDocument(ctx, deps, statementView, model, notes)
   })
   editionRoutes(router, deps)
@@ -89,16 +89,21 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
   const author = ctx.state.caller.actor.name
   const title = thai(isExtract ? 'statement.extractTitle' : 'statement.title', {year: figures.year})
   if (isExtract) {
-    const text = writeExtractOrAnnex(figures, thai('statement.extractNotice'), office)
-    return showDocument(ctx, deps, statementView, statementSheet(figures, text, {kind: 'extract', title, author}))
+    const text = buildExtractOrAnnexText(figures, thai('statement.extractNotice'), office)
+    return showDocument(
+      ctx,
+      deps,
+      statementView,
+      buildPrintedStatement(figures, text, {kind: 'extract', title, author}),
+    )
   }
-  const signature = await governorSignature(deps, deps.db, unitId)
-  const text = writeStatement(figures, emptyStaffTexts, office)
+  const signature = await buildGovernorSignatureLines(deps, deps.db, unitId)
+  const text = buildStatementText(figures, emptyStaffTexts, office)
   await showDraftDocument(
     ctx,
     deps,
     statementView,
-    statementSheet(figures, text, {kind: 'statement', title, author, signature}),
+    buildPrintedStatement(figures, text, {kind: 'statement', title, author, signature}),
   )
 }
 
@@ -144,7 +149,7 @@ async function exportEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promi
   const t = translatorFor(ctx)
   const later = await findReplacement(deps, row)
   await sendStatementWorkbook(ctx, deps, {
-    name: editionTitle(row, t),
+    name: formatStatementEditionTitle(row, t),
     status: [describeStatementState(row, t), ...(later ? [t('statement.replacedBy', later.values)] : [])].join(' · '),
     figures: await figuresOfEdition(deps, deps.db, row),
     remedies: parseStatementRemedies(row),

@@ -8,7 +8,7 @@ import {
   currentResultSource,
   type ResultSource,
   resultsReplacedSince,
-  separateCheckSource,
+  selectRetrospectiveResults,
   type YearCount,
 } from '../year.store.ts'
 import type {ComplianceYear} from '../year.ts'
@@ -66,7 +66,7 @@ const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (sele
  */
 function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const isSeparate = source === 'checked'
-  const {from, where} = isSeparate ? separateCheckSource(asOf) : resultsReplacedSince(db, asOf)
+  const {from, where} = isSeparate ? selectRetrospectiveResults(asOf) : resultsReplacedSince(db, asOf)
   const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
   const foundDay = isSeparate ? sql`rule_result.day` : sql`rule_result.since`
   const isSameOccurrence = sql`other.occurrence = rule_result.occurrence`

@@ -94,10 +94,10 @@ export type StatementRemedies = Record<string, {owner: string | null; remedy: st
 export const statementColumns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
 
 /** The count columns of the tables by rule. Breaches are divided by status here, and not into law and practice. */
-export const ruleColumns = ['checked', 'met', ...breachStates, 'excepted', 'due', 'undecided'] as const
+export const ruleTableCountColumns = ['checked', 'met', ...breachStates, 'excepted', 'due', 'undecided'] as const
 export const failureColumns = [...breachStates, 'excepted'] as const
 
-export type StatementCounts = Record<(typeof statementColumns | typeof ruleColumns)[number], number>
+export type StatementCounts = Record<(typeof statementColumns | typeof ruleTableCountColumns)[number], number>
 
 /**
  * One row of counts in a statement. `rules` is the number of rules with results, and `unsure` how many of those are not
@@ -167,7 +167,7 @@ export function sumByRuleGroup(figures: StatementFigures, nameOf: (rule: Stateme
  * Builds the statement's row for a breach that is no longer reported. The `record` field holds only a placeholder, and
  * exists for compatibility with API clients.
  */
-export function removalLine({title, isPractice, cause, removedOn, againSince}: StatementRemoval, lang: Lang) {
+export function buildRemovedBreachRow({title, isPractice, cause, removedOn, againSince}: StatementRemoval, lang: Lang) {
   const t = translator(lang)
   return {
     rule: title[lang] + (isPractice ? ` · ${t('statement.column.missed')}` : ''),

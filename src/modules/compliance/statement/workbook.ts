@@ -4,12 +4,12 @@ import type {Deps} from '#core'
 import {ruleCertainties} from '#core/rules'
 import {sendSheet} from '#services/lists'
 import {type Ctx, translatorFor} from '#web'
-import {buildRuleReport, type RuleLine} from './rule-report.ts'
+import {buildRuleReport, type RuleReportRow} from './rule-report.ts'
 import {
   breachStates,
+  buildRemovedBreachRow,
   buildStatementLine,
   type ResultTally,
-  removalLine,
   type StatementFigures,
   type StatementLine,
   type StatementRemedies,
@@ -49,7 +49,7 @@ export async function sendStatementWorkbook(ctx: Ctx, deps: Deps, {name, status,
     olderRule: report.older,
     olderUnit: byUnit(tallies.olderOpen),
   }
-  const rowOf = (group: string, line: StatementLine & Partial<RuleLine>) => [
+  const rowOf = (group: string, line: StatementLine & Partial<RuleReportRow>) => [
     group,
     line.name,
     ...counts.map((column) => line[column]),
@@ -80,7 +80,7 @@ export async function sendStatementWorkbook(ctx: Ctx, deps: Deps, {name, status,
       ].map((note) => [t('statement.note'), note]),
       ...figures.removals.map((removal) => [
         t('statement.removed'),
-        t('statement.removedLine', removalLine(removal, lang)),
+        t('statement.removedLine', buildRemovedBreachRow(removal, lang)),
       ]),
     ],
     count: null,

@@ -1,15 +1,15 @@
 import {type Action, assertUnchanged, can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {loadOfficeNames, loadUnitHeadAuthority, signatureLines} from '#services/approvals'
+import {buildSignatureBlockLines, loadOfficeNames, loadUnitHeadSigningPolicy} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type PaperAct, type PaperFacts, type ScannedPaper} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler, type PaperDocumentDetails, type ScannedPaper} from '#services/from-paper'
 import {isActingHeadMandate} from '../abilities.ts'
 import {assessmentSubject, mapControlComponents, maxControlRows} from '../control.ts'
 import {resetReportToCollecting} from '../report/report.actions.ts'
 import {controlReports, reportById} from '../report/report.store.ts'
 import {isControlReportOpen} from '../report/report.ts'
 import type {AssessmentTable, ControlComponents} from '../tables.ts'
-import {assessmentSheet} from './assessment.paper.ts'
+import {controlAssessmentTemplate} from './assessment.paper.ts'
 import {
   assessmentById,
   assessments,
@@ -18,7 +18,12 @@ import {
   listUncoveredFindings,
   loadAssessmentWithPrevious,
 } from './assessment.store.ts'
-import {type AssessmentRowInput, canEditControlAssessment, listAssessmentGaps, listUncopiedRows} from './assessment.ts'
+import {
+  type AssessmentRowInput,
+  canEditControlAssessment,
+  listAssessmentGaps,
+  listRowsNotCopiedFromLastYear,
+} from './assessment.ts'
 
 /**
  * Locks an assessment for a change. Its report is locked first, which is the lock order everywhere.
@@ -86,10 +91,12 @@ export async function copyPreviousAssessment(tx: Tx, id: string): Promise<void> 
   const assessment = await lockDraftAssessment(tx, id)
   const whole = await loadAssessmentWithPrevious(tx.db, assessment)
   const texts = mapControlComponents((name) => assessment[name] ?? whole.earlier?.[name] ?? null)
-  const rows = listUncopiedRows(whole).map(({id: earlierId, process, risk, control, owner, findingId, ...was}) => ({
-    ...{assessmentId: id, unitId: assessment.unitId, process, risk, control, owner, findingId, earlierId},
-    earlierImprovement: was.improvement,
-  }))
+  const rows = listRowsNotCopiedFromLastYear(whole).map(
+    ({id: earlierId, process, risk, control, owner, findingId, ...was}) => ({
+      ...{assessmentId: id, unitId: assessment.unitId, process, risk, control, owner, findingId, earlierId},
+      earlierImprovement: was.improvement,
+    }),
+  )
   if (rows.length === 0 && !hasChangedFields(assessment, texts)) throw conflict('control.problem.nothingToCopy')
   await assessments.change(tx, assessment, texts, 'copied')
   if (rows.length > 0) await controlRows.addAll(tx, rows, 'row-added')
@@ -105,9 +112,9 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
   const mandate = tx.actor.mandates.find(
     (each) => isActingHeadMandate(each) && each.agencyIds.includes(assessment.unitId),
   )
-  const signature = JSON.stringify(signatureLines(tx.actor.name, 'unit-head', mandate ?? null, names))
+  const signature = JSON.stringify(buildSignatureBlockLines(tx.actor.name, 'unit-head', mandate ?? null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: tx.today, signature}, 'submitted')
-  await archiveIssuedDocument(tx, deps, assessmentSheet, id, {on: tx.today, reason: assessment.returnedWords})
+  await archiveIssuedDocument(tx, deps, controlAssessmentTemplate, id, {on: tx.today, reason: assessment.returnedWords})
   await resetReportToCollecting(tx, report)
 }
 
@@ -124,13 +131,16 @@ async function submitFromPaper(
   tx: Tx,
   deps: Deps,
   assessment: AssessmentTable,
-  {doneOn, signer}: PaperFacts,
+  {doneOn, signer}: PaperDocumentDetails,
   verb: string,
 ) {
   const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
-  const signature = JSON.stringify(signatureLines(signer ?? '', 'unit-head', null, names))
+  const signature = JSON.stringify(buildSignatureBlockLines(signer ?? '', 'unit-head', null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: doneOn, signature}, verb)
-  await archiveIssuedDocument(tx, deps, assessmentSheet, assessment.id, {on: doneOn, reason: assessment.returnedWords})
+  await archiveIssuedDocument(tx, deps, controlAssessmentTemplate, assessment.id, {
+    on: doneOn,
+    reason: assessment.returnedWords,
+  })
 }
 
 /**
@@ -160,14 +170,14 @@ export async function recordAssessmentFromPaper(
  * Checks that an assessment which was submitted by paper letter has not been sent back to the agency since.
  * @throws Refusal conflict: the assessment has been returned since
  */
-function assertSubmissionCurrent({submittedOn}: AssessmentTable, {doneOn}: PaperFacts): void {
+function assertSubmissionCurrent({submittedOn}: AssessmentTable, {doneOn}: PaperDocumentDetails): void {
   if (submittedOn !== doneOn) throw conflict('control.problem.superseded')
 }
 
-export const assessmentSentPaperAct: PaperAct = {
+export const assessmentSubmissionOnPaperHandler: OnPaperHandler = {
   label: 'control.act.assessment',
   subject: assessmentSubject,
-  power: (typing, {unitId}) => loadUnitHeadAuthority(typing, unitId ?? '', 'control-assessment-sent'),
+  power: (typing, {unitId}) => loadUnitHeadSigningPolicy(typing, unitId ?? '', 'control-assessment-sent'),
   async mayKeep(db, ability, {subjectId}) {
     const assessment = await assessmentById(db, subjectId)
     return assessment !== undefined && can(ability, 'transcribe', assessmentSubject, assessment)

@@ -5,7 +5,7 @@ import {assessmentPath} from '../control.ts'
 import {buildComponentsForm, buildControlDocument, buildControlEvaluationForm, sheetView} from '../sheet.ts'
 import {assessmentById, listAssessmentRows} from './assessment.store.ts'
 
-export const assessmentSheet: DocumentTemplate = {
+export const controlAssessmentTemplate: DocumentTemplate = {
   name: 'control-assessment',
   view: sheetView,
   async draw(deps, db, id) {

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
 import {showIssuedDocument, signerNote} from '#services/documents'
-import {offerSigners, paperFields, requiredScansField} from '#services/from-paper'
+import {createSignerSuggestions, paperFields, requiredScansField} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -23,22 +23,22 @@ import {
   reportPath,
   reportSubject,
 } from '../control.ts'
-import {controlForms} from '../forms.ts'
+import {createControlFormGroup} from '../forms.ts'
 import {
+  buildControlFormLink,
   type ControlPageEntry,
   type ControlPageView,
   controlStateBadge,
   showControlRecord,
-  stepLink,
   toLabelledFacts,
 } from '../page.ts'
 import {reportById} from '../report/report.store.ts'
 import {isControlReportOpen} from '../report/report.ts'
 import {showScannedForm} from '../scanned-form.ts'
-import {uncheckedFormNotes} from '../sheet.ts'
+import {buildUnverifiedWordingWarnings} from '../sheet.ts'
 import type {AssessmentTable, ControlRowTable} from '../tables.ts'
 import * as act from './assessment.actions.ts'
-import {assessmentSheet} from './assessment.paper.ts'
+import {controlAssessmentTemplate} from './assessment.paper.ts'
 import {
   assessmentById,
   assessments,
@@ -48,12 +48,12 @@ import {
 } from './assessment.store.ts'
 import {
   assessmentRowFields,
+  buildImprovementProgressFields,
   canEditControlAssessment,
   componentFields,
-  improvementProgressFields,
   isAssessmentOverdue,
   listAssessmentGaps,
-  listUncopiedRows,
+  listRowsNotCopiedFromLastYear,
   validateAssessmentRow,
 } from './assessment.ts'
 
@@ -87,7 +87,10 @@ function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}:
     badge: evaluation === null && {tone: 'attention', label: t('control.unevaluated')},
     facts: toLabelledFacts({...payload, owner, dueOn}, t),
     ways: canEdit
-      ? [stepLink('changeRow', href, t), !earlierImprovement && stepLink('removeRow', `${href}/removal`, t)]
+      ? [
+          buildControlFormLink('changeRow', href, t),
+          !earlierImprovement && buildControlFormLink('removeRow', `${href}/removal`, t),
+        ]
       : [],
   }
 }
@@ -116,14 +119,15 @@ async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: P
   if (!named || !report) throw notFound()
   const may = (action: Action<'ControlAssessment'>) =>
     isControlReportOpen(report) && can(ability, action, assessmentSubject, assessment)
-  const link = (name: string, path: string) => stepLink(name, `${assessmentPath(id)}/${path}`, t)
+  const link = (name: string, path: string) => buildControlFormLink(name, `${assessmentPath(id)}/${path}`, t)
   const transcribes = may('transcribe') && state !== 'submitted'
   const isAgency = may('write') && state !== 'submitted'
   const canEdit = isAgency || transcribes
   const gaps = isAgency ? listAssessmentGaps(whole).map(({key, values}) => t(key, values)) : []
   const isBlank = controlComponents.every((name) => assessment[name] === null)
   const copies =
-    isAgency && ((whole.earlier && isBlank) || listUncopiedRows(whole).some(({improvement}) => improvement))
+    isAgency &&
+    ((whole.earlier && isBlank) || listRowsNotCopiedFromLastYear(whole).some(({improvement}) => improvement))
   const isReady = isAgency && gaps.length === 0
   const offered = findings.map(({id, title}) => ({name: title, ways: [link('fromFinding', `findings/${id}`)]}))
   return {
@@ -192,7 +196,7 @@ const loadEditableAssessment = (deps: Deps) => async (ctx: Ctx) => {
 export const assessmentRoutes: DefinePages = (router, deps) => {
   const readable = loadById(deps, assessments, 'read')
   const writable = loadEditableAssessment(deps)
-  const form = controlForms(router, deps, crumbOf)
+  const form = createControlFormGroup(router, deps, crumbOf)
   router.get(assessmentRoute, async (ctx) => {
     const it = await readable(ctx)
     await showControlRecord(
@@ -207,14 +211,14 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     const assessment = await readable(ctx)
     const {id, state} = assessment
     const drafting = state !== 'submitted'
-    if (await showScannedForm(ctx, deps, assessmentSheet, {subject: assessmentSubject, id, drafting})) return
+    if (await showScannedForm(ctx, deps, controlAssessmentTemplate, {subject: assessmentSubject, id, drafting})) return
     const t = translatorFor(ctx)
     const warnings = drafting ? await draftWarnings(deps, assessment) : []
     const since = [
       ...warnings.map((warning) => signerNote(t, warning)),
-      ...(await uncheckedFormNotes(deps.db, t, drafting)),
+      ...(await buildUnverifiedWordingWarnings(deps.db, t, drafting)),
     ]
-    await showIssuedDocument(ctx, deps, assessmentSheet, id, {drafting, since})
+    await showIssuedDocument(ctx, deps, controlAssessmentTemplate, id, {drafting, since})
   })
   form('components', {
     path: `${assessmentRoute}/components`,
@@ -240,7 +244,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     load: loadById(deps, assessments, 'transcribe'),
     lead: warning,
     fields: {...paperFields, scans: requiredScansField},
-    widgets: offerSigners(deps, 'control-assessment-sent'),
+    widgets: createSignerSuggestions(deps, 'control-assessment-sent'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordAssessmentFromPaper(tx, deps, id, input, version),
   })
@@ -257,11 +261,11 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
 
 const rowRoutes: DefinePages = (router, deps) => {
   const writable = loadEditableAssessment(deps)
-  const form = controlForms(router, deps, crumbOf)
+  const form = createControlFormGroup(router, deps, crumbOf)
   const redirect = (_: unknown, {id}: AssessmentTable) => `${assessmentPath(id)}#rows`
   const newRow = {
     fields: assessmentRowFields,
-    adapt: () => improvementProgressFields(null),
+    adapt: () => buildImprovementProgressFields(null),
     check: validateAssessmentRow,
     redirect,
   }
@@ -299,7 +303,7 @@ const rowRoutes: DefinePages = (router, deps) => {
     load: withRow,
     ...correctionForm(deps, act.assessmentRowCorrection),
     fields: assessmentRowFields,
-    adapt: ({entry}) => improvementProgressFields(entry.earlierImprovement),
+    adapt: ({entry}) => buildImprovementProgressFields(entry.earlierImprovement),
     check: validateAssessmentRow,
     redirect,
   })

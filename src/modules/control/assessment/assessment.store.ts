@@ -60,7 +60,7 @@ const selectWithReport = (db: Reader, rows: SqlCondition) =>
     .orderBy('controlAssessment.fiscalYear', 'desc')
     .orderBy('controlAssessment.id')
 
-export const ownAssessments = (db: Reader, ability: Ability) =>
+export const listEditableControlAssessments = (db: Reader, ability: Ability) =>
   selectWithReport(db, visible(ability, 'write', assessmentSubject, 'controlAssessment')).execute()
 
 const pendingAssessmentsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
@@ -73,7 +73,7 @@ export const listPendingAssessments = (db: Reader, ability: Ability) =>
   pendingAssessmentsQuery(db, {rows: visible(ability, 'write', assessmentSubject, 'controlAssessment')})
 
 /** Lists the assessments that are not submitted after their due date, while their report is still open. */
-export const lateAssessments = (db: Reader, ability: Ability, today: Day) =>
+export const listOverdueControlAssessments = (db: Reader, ability: Ability, today: Day) =>
   selectWithAgencyName(db)
     .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
     .where(visible(ability, 'read', assessmentSubject, 'controlAssessment'))
@@ -86,7 +86,7 @@ export const lateAssessments = (db: Reader, ability: Ability, today: Day) =>
 export const listAssessmentRows = (db: Reader, assessmentId: string) =>
   db.selectFrom('controlRow').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
 
-export const rowsOfReport = (db: Reader, reportId: string) =>
+export const listAssessmentRowsOfReport = (db: Reader, reportId: string) =>
   db
     .selectFrom('controlRow')
     .selectAll()

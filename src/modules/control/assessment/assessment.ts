@@ -5,7 +5,7 @@ import {type Ability, can} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {assessmentSubject, controlComponents, mapControlComponents, progressStatuses} from '../control.ts'
 import type {AssessmentTable, ControlRowTable} from '../tables.ts'
 
@@ -16,11 +16,11 @@ const maxLengths = {component: 4000, cell: 2000}
  * labelled optional.
  */
 export const componentFields = mapControlComponents(() =>
-  field.parsedBy(field.textarea(maxLengths.component, {rows: 5, help: true}), optionalText(maxLengths.component)),
+  field.withSchema(field.textarea(maxLengths.component, {rows: 5, help: true}), optionalText(maxLengths.component)),
 )
 
 /** Builds the fields that report progress on last year's improvement. A row that had no improvement gets none. */
-export const improvementProgressFields = (earlier: string | null) => ({
+export const buildImprovementProgressFields = (earlier: string | null) => ({
   progress:
     earlier === null
       ? null
@@ -47,7 +47,7 @@ export function validateAssessmentRow(input: Partial<AssessmentRowInput>) {
   if (!input.remaining && !input.improvement) return []
   return (['remaining', 'improvement', 'owner', 'dueOn'] as const)
     .filter((name) => input[name] === null)
-    .map((name) => problemAt(name, 'control.problem.improvementParts'))
+    .map((name) => buildFieldError(name, 'control.problem.improvementParts'))
 }
 
 /** An assessment and the agency's previous submitted assessment, each with its rows. */
@@ -59,7 +59,7 @@ export type AssessmentWithPrevious = {
   earlierRows: ControlRowTable[]
 }
 
-export const listUncopiedRows = ({rows, earlierRows}: AssessmentWithPrevious): ControlRowTable[] =>
+export const listRowsNotCopiedFromLastYear = ({rows, earlierRows}: AssessmentWithPrevious): ControlRowTable[] =>
   earlierRows.filter(({id}) => !rows.some(({earlierId}) => earlierId === id))
 
 /** Lists what is still missing before an assessment can be submitted. */
@@ -69,7 +69,7 @@ export function listAssessmentGaps(whole: AssessmentWithPrevious): Message[] {
     components: controlComponents.filter((name) => assessment[name] === null).length,
     rows: Number(rows.length === 0),
     unevaluated: rows.filter(({evaluation}) => evaluation === null).length,
-    unfollowed: listUncopiedRows(whole).filter(({improvement}) => improvement !== null).length,
+    unfollowed: listRowsNotCopiedFromLastYear(whole).filter(({improvement}) => improvement !== null).length,
   }
   return Object.entries(counts).flatMap(([gap, number]) =>
     number > 0 ? [{key: `control.gap.${gap}`, values: {number}}] : [],

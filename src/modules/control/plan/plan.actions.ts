@@ -2,17 +2,17 @@ import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type Reaso
 import {conflict, invalidField} from '#lib'
 import {
   type ApprovalRouting,
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   listRecordDecisions,
   submitForApproval,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler, type PaperRecordTable} from '#services/from-paper'
 import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
-import {controlMatters, maxControlRows, planPath, planSubject} from '../control.ts'
-import {type ControlPaperApproval, correctedSignature} from '../from-paper.ts'
+import {controlApprovalTypes, maxControlRows, planPath, planSubject} from '../control.ts'
+import {buildCorrectedSignatureColumns, type ControlPaperApproval} from '../from-paper.ts'
 import type {PlanTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
 import {findLastPlanApproval, listPlannedRisks, planById, plannedRisks, riskPlans} from './plan.store.ts'
@@ -113,7 +113,7 @@ export async function proposeRiskPlan(tx: Tx, deps: Deps, id: string, input: App
   assertUnchanged(plan, version)
   await assertPlanHasRisks(tx.db, id)
   await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
-  return submitForApproval(tx, deps, {matter: controlMatters.plan, subjectId: id, ...input})
+  return submitForApproval(tx, deps, {matter: controlApprovalTypes.plan, subjectId: id, ...input})
 }
 
 async function requireResults(db: Reader, id: string): Promise<void> {
@@ -130,7 +130,7 @@ export async function proposeRiskResults(tx: Tx, deps: Deps, id: string, input: 
   assertUnchanged(plan, version)
   await requireResults(tx.db, id)
   await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
-  return submitForApproval(tx, deps, {matter: controlMatters.results, subjectId: id, ...input})
+  return submitForApproval(tx, deps, {matter: controlApprovalTypes.results, subjectId: id, ...input})
 }
 
 /**
@@ -138,7 +138,13 @@ export async function proposeRiskResults(tx: Tx, deps: Deps, id: string, input: 
  * approval, because revisions are submitted in Mukda.
  * @throws Refusal conflict
  */
-export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
+export async function recordRiskPlanApprovalFromPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ControlPaperApproval,
+  version: number,
+) {
   const plan = await lockPlanInState(tx, id, 'draft')
   assertUnchanged(plan, version)
   if (plan.approvedOn !== null) throw conflict('control.problem.approvedBefore')
@@ -146,7 +152,7 @@ export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: 
   await markFromPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
   await submitForApproval(tx, deps, {
-    matter: controlMatters.plan,
+    matter: controlApprovalTypes.plan,
     subjectId: id,
     route: null,
     note: null,
@@ -176,22 +182,22 @@ async function lockUnreportedPlan(tx: Tx, entry: PaperRecordTable) {
   return plan
 }
 
-export const riskPlanApprovedPaperAct: PaperAct = {
+export const riskPlanApprovalOnPaperHandler: OnPaperHandler = {
   label: 'control.act.plan',
   subject: planSubject,
-  power: createApprovalAuthority(controlMatters.plan),
+  power: createApprovalSigningPolicyLoader(controlApprovalTypes.plan),
   async mayKeep(db, ability, {subjectId}) {
     const plan = await planById(db, subjectId)
     return plan !== undefined && can(ability, 'edit', planSubject, plan)
   },
   async correct(tx, entry, facts, deps) {
     const plan = await lockUnreportedPlan(tx, entry)
-    await riskPlans.change(tx, plan, {...correctedSignature(plan, facts), approvedOn: facts.doneOn})
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await riskPlans.change(tx, plan, {...buildCorrectedSignatureColumns(plan, facts), approvedOn: facts.doneOn})
+    await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     const plan = await lockUnreportedPlan(tx, entry)
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
     await riskPlans.change(tx, plan, {...unapprovedPlanColumns, state: 'draft'}, 'changed', {reason})
   },
 }
@@ -206,7 +212,7 @@ function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): voi
  * Records the first report on a plan's results, which the governor saw on paper before it was entered.
  * @throws Refusal conflict: a risk has no result, or the plan was reported on before; invalid at `doneOn`
  */
-export async function recordReportedResults(
+export async function recordRiskResultsFromPaper(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -221,7 +227,7 @@ export async function recordReportedResults(
   await markFromPaper(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
   await submitForApproval(tx, deps, {
-    matter: controlMatters.results,
+    matter: controlApprovalTypes.results,
     subjectId: id,
     route: null,
     note: null,
@@ -229,19 +235,19 @@ export async function recordReportedResults(
   })
 }
 
-export const riskResultsPaperAct: PaperAct = {
-  ...riskPlanApprovedPaperAct,
+export const riskResultsOnPaperHandler: OnPaperHandler = {
+  ...riskPlanApprovalOnPaperHandler,
   label: 'control.act.results',
-  power: createApprovalAuthority(controlMatters.results),
+  power: createApprovalSigningPolicyLoader(controlApprovalTypes.results),
   async correct(tx, entry, facts, deps) {
     const plan = await lockAsSigned(tx, entry)
     assertReportable(plan, facts.doneOn)
-    await riskPlans.change(tx, plan, {...correctedSignature(plan, facts), reportedOn: facts.doneOn})
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await riskPlans.change(tx, plan, {...buildCorrectedSignatureColumns(plan, facts), reportedOn: facts.doneOn})
+    await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     const plan = await lockAsSigned(tx, entry)
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
     const approval = await findLastPlanApproval(tx.db, plan.id)
     await riskPlans.change(tx, plan, {...approval, reportedOn: null, figures: null}, 'changed', {reason})
   },

@@ -5,23 +5,23 @@ import {conflict} from '#lib'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {
   type ApprovalKind,
-  createNameFreezer,
+  assessPlanApprovalConflictOfInterest,
+  createSubmittedNameLookup,
   findOfficeHolderName,
   isIssuedState,
   listRecordDecisions,
-  planAmendmentStake,
   textBlock,
 } from '#services/approvals'
-import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
-import {controlMatters, governorApprovalRoutes, planPath, planSubject} from '../control.ts'
+import {controlApprovalTypes, governorApprovalRoutes, planPath, planSubject} from '../control.ts'
 import {
   buildControlDocument,
+  formatLongThaiDate,
+  formatShortThaiDate,
   joinNonEmptyLines,
-  longDay,
   sheetView,
-  shortDay,
   textTableBlock,
   thaiControlText,
 } from '../sheet.ts'
@@ -51,7 +51,7 @@ const owner: Column = ['ผู้รับผิดชอบ', (risk) => risk.ow
 const forms = {
   plan: {
     title: 'แผนบริหารจัดการความเสี่ยง',
-    columns: [...sharedColumns, ['กำหนดเสร็จ', ({dueOn}) => shortDay(dueOn)]] as Column[],
+    columns: [...sharedColumns, ['กำหนดเสร็จ', ({dueOn}) => formatShortThaiDate(dueOn)]] as Column[],
     up: 'proposed',
     kept: 'content',
     day: 'approvedOn',
@@ -106,7 +106,7 @@ export const hasUnsignedPlanChanges = (
     : JSON.stringify(blocksOf(which, risks)) !== JSON.stringify(blocksOf(which, parseRiskSnapshot(plan.figures)))
 
 const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
-  name: controlMatters[which],
+  name: controlApprovalTypes[which],
   view: sheetView,
   async draw(deps, db, id) {
     const plan = await planById(db, id)
@@ -124,10 +124,10 @@ const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
     }
     return buildControlDocument(title, planPath(id), [leaf], signing)
   },
-  unkept: unarchivedDocumentsQuery(controlMatters[which], 'riskPlan', forms[which].day),
+  unkept: unarchivedDocumentsQuery(controlApprovalTypes[which], 'riskPlan', forms[which].day),
 })
 
-export const planSheets = {plan: sheet('plan'), results: sheet('results')}
+export const riskPlanPrintTemplates = {plan: sheet('plan'), results: sheet('results')}
 
 /**
  * Undoes the decision on a plan. Only a first approval can be undone, because the plan does not store what was approved
@@ -169,7 +169,7 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
   subject: planSubject,
   routes: governorApprovalRoutes('decision'),
   href: planPath,
-  printed: planSheets[which],
+  printed: riskPlanPrintTemplates[which],
   doubt: async (_db, _id, t) => t('control.levelsDoubt'),
   async requireAuthor(_, db, {ability}, id) {
     const plan = await riskPlans.require(db, ability, id, 'edit')
@@ -180,21 +180,21 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
     const plan = await planById(typing.db, id)
     if (!plan || which !== 'plan') return {}
     const isFirst = plan.approvedOn === null || (plan.state === 'approved' && plan.signedOn === plan.approvedOn)
-    return planAmendmentStake(typing, {subject: planSubject, table: 'riskPlan', id}, !isFirst)
+    return assessPlanApprovalConflictOfInterest(typing, {subject: planSubject, table: 'riskPlan', id}, !isFirst)
   },
   async draw(db, id, names) {
     const plan = await planById(db, id)
     const risks = await listPlannedRisks(db, id)
     if (!plan) return null
-    const {say, usedNames} = createNameFreezer(names)
+    const {say, usedNames} = createSubmittedNameLookup(names)
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
     // Older approval requests printed the caveat about risk levels in the document's body instead of in a note. They
     // must be regenerated in the same way, so that their text stays as submitted.
     const hasDoubtInBody = say('doubtPlace', names ? 'body' : 'note') === 'body'
-    const body = shippedBody({
-      kind: controlMatters[which],
+    const body = buildBodyFromStandardWording({
+      kind: controlApprovalTypes[which],
       unitId: plan.unitId,
       shipped: shippedRequests[which],
       required: {ตารางความเสี่ยง: blocksOf(which, risks, hasDoubtInBody)},
@@ -233,7 +233,10 @@ export const publicRisksPage =
     const risks = parseRiskSnapshot(plan?.[kept] ?? null).filter(({kind}) => !only || kind === only)
     if (!on || risks.length === 0) return null
     return [
-      {text: `ผู้ว่าราชการจังหวัด${did}เมื่อวันที่ ${longDay(on)}`, table: grid(only ? columns.slice(1) : columns, risks)},
+      {
+        text: `ผู้ว่าราชการจังหวัด${did}เมื่อวันที่ ${formatLongThaiDate(on)}`,
+        table: grid(only ? columns.slice(1) : columns, risks),
+      },
       {text: t('control.levels', matrixRiskThresholds)},
     ]
   }

@@ -1,8 +1,8 @@
 import {can, type Translate} from '#core'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {paperApprovalFields, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssuedDocument, signerNote} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
+import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
   correctionForm,
@@ -16,14 +16,14 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {controlMatters, controlPath, planPath, planSubject} from '../control.ts'
-import {controlForms, controlProposalForm, editableProvince} from '../forms.ts'
+import {controlApprovalTypes, controlPath, planPath, planSubject} from '../control.ts'
+import {controlProposalForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
 import {
+  buildControlFormLink,
   type ControlPageEntry,
   type ControlPageView,
   controlStateBadge,
   showControlRecord,
-  stepLink,
   toLabelledFacts,
 } from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
@@ -33,7 +33,7 @@ import {
   formatRiskLevel,
   hasUnsignedPlanChanges,
   isProposedPlan,
-  planSheets,
+  riskPlanPrintTemplates,
 } from './plan.paper.ts'
 import {listPlannedRisks, riskPlans} from './plan.store.ts'
 import {hasPlanYearBegun, riskFields, riskResultFields, validatePlannedRisk} from './plan.ts'
@@ -46,7 +46,7 @@ function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}
   const canEditDraft = canEdit && state === 'draft'
   const canRevise = canEdit && state === 'approved'
   const canRecordResults = canRevise && hasPlanYearBegun(plan, today)
-  const link = (name: string, path: string) => stepLink(name, `${planPath(id)}/${path}`, t)
+  const link = (name: string, path: string) => buildControlFormLink(name, `${planPath(id)}/${path}`, t)
   const short = (day: string | null) => day && formatDay(day, lang, 'short')
   const entry = ({process, measure, owner, progressWords: progressText, ...it}: RiskTable): ControlPageEntry => ({
     name: it.risk,
@@ -122,14 +122,14 @@ const crumbOf = ({id, fiscalYear}: PlanTable, t: Translate) => ({
 export const planRoutes: DefinePages = (router, deps) => {
   const readable = loadById(deps, riskPlans, 'read')
   const editable = loadById(deps, riskPlans, 'edit')
-  const form = controlForms(router, deps, crumbOf)
+  const form = createControlFormGroup(router, deps, crumbOf)
   const nearYear = () => {
     const now = fiscalYearOf(deps.clock.today())
     return field.integer(now - 1, now + 1)
   }
-  controlForms(router, deps)('begin', {
+  createControlFormGroup(router, deps)('begin', {
     path: planPath('new'),
-    load: editableProvince(deps, planSubject),
+    load: createEditableProvinceIdLoader(deps, planSubject),
     fields: {fiscalYear: nearYear(), copy: field.checkbox()},
     adapt: () => ({fiscalYear: nearYear()}),
     values: (_, ctx) => ({
@@ -164,7 +164,7 @@ export const planRoutes: DefinePages = (router, deps) => {
         ...(number > 0 ? [{key: 'control.unreported', values: {number}}] : []),
       ]
       const since = drafting ? warnings.map((warning) => signerNote(translatorFor(ctx), warning)) : []
-      await showIssuedDocument(ctx, deps, planSheets[which], plan.id, {
+      await showIssuedDocument(ctx, deps, riskPlanPrintTemplates[which], plan.id, {
         drafting,
         since,
         isProposed: isProposedPlan(which, plan),
@@ -176,7 +176,12 @@ export const planRoutes: DefinePages = (router, deps) => {
       ...controlProposalForm,
       page: (plan, t) => ({
         callout: canProposePlanDocument(which, plan)
-          ? draftCallout(t, requestDocumentName(controlMatters[which]), plan.id, `${planPath(plan.id)}/${print}`)
+          ? buildDraftLinksNotice(
+              t,
+              requestDocumentName(controlApprovalTypes[which]),
+              plan.id,
+              `${planPath(plan.id)}/${print}`,
+            )
           : null,
       }),
       version: ({version}) => version,
@@ -188,17 +193,17 @@ export const planRoutes: DefinePages = (router, deps) => {
     load: editable,
     requireOpen: ({id}) => act.assertPlanHasRisks(deps.db, id),
     fields: paperApprovalFields,
-    widgets: offerSigners(deps, 'risk-plan-approved'),
+    widgets: createSignerSuggestions(deps, 'risk-plan-approved'),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => act.recordApprovedPlan(tx, deps, id, input, version),
+    run: (tx, {id}, input, {version}) => act.recordRiskPlanApprovalFromPaper(tx, deps, id, input, version),
   })
   form('resultsFromPaper', {
     path: `${planRoute}/results/from-paper`,
     load: editable,
     fields: paperApprovalFields,
-    widgets: offerSigners(deps, 'risk-results-reported'),
+    widgets: createSignerSuggestions(deps, 'risk-results-reported'),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => act.recordReportedResults(tx, deps, id, input, version),
+    run: (tx, {id}, input, {version}) => act.recordRiskResultsFromPaper(tx, deps, id, input, version),
   })
   form('revise', {
     path: `${planRoute}/revision`,

@@ -1,5 +1,5 @@
 import {buildNameLookup, entity, type Reader, translator, withEvents} from '#core'
-import {controlMatters, planPath, planSubject} from '../control.ts'
+import {controlApprovalTypes, planPath, planSubject} from '../control.ts'
 import {sortRisksByScore} from './plan.ts'
 
 export const riskPlans = entity('riskPlan', {
@@ -39,7 +39,7 @@ export const findLastPlanApproval = (db: Reader, planId: string) =>
     .select(['decisionStep.signedOn', 'decisionStep.signature'])
     .where('decision.subject', '=', planSubject)
     .where('decision.subjectId', '=', planId)
-    .where('decision.matter', '=', controlMatters.plan)
+    .where('decision.matter', '=', controlApprovalTypes.plan)
     .where('decision.state', '=', 'approved')
     .where('decisionStep.outcome', '=', 'approve')
     .orderBy('decision.id', 'desc')

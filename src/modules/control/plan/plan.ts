@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, type Input} from '#web'
-import {choice, problemAt} from '#web/fields'
+import {buildFieldError, choice} from '#web/fields'
 import {progressStatuses} from '../control.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import {frozenRisksSchema} from './frozen-risks.schema.ts'
@@ -14,7 +14,7 @@ const responses = ['reduce', 'avoid', 'share', 'accept'] as const
 const scores = ['1', '2', '3', '4', '5'] as const
 
 const scoreField = (keyPrefix: string) =>
-  field.parsedBy(
+  field.withSchema(
     field.radios(scores, keyPrefix),
     z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number),
   )
@@ -34,7 +34,7 @@ export const riskFields = {
 export type RiskInput = Input<typeof riskFields>
 
 export const validatePlannedRisk = ({response, dueOn}: Partial<RiskInput>) =>
-  response && response !== 'accept' && dueOn === null ? [problemAt('dueOn', 'control.problem.measureDay')] : []
+  response && response !== 'accept' && dueOn === null ? [buildFieldError('dueOn', 'control.problem.measureDay')] : []
 
 export const riskResultFields = {
   progress: field.radios(progressStatuses, 'control.progress'),

@@ -13,24 +13,24 @@ import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, isGroup, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalRouting,
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   submitForApproval,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {listPaperEntries, markFromPaper, type PaperAct} from '#services/from-paper'
+import {listPaperEntries, markFromPaper, type OnPaperHandler} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
-import {assessments, listReportAssessments, rowsOfReport} from '../assessment/assessment.store.ts'
-import {controlMatters, mapControlComponents, reportSubject, reviewSubject} from '../control.ts'
-import {type ControlPaperApproval, correctedSignature} from '../from-paper.ts'
+import {assessments, listAssessmentRowsOfReport, listReportAssessments} from '../assessment/assessment.store.ts'
+import {controlApprovalTypes, mapControlComponents, reportSubject, reviewSubject} from '../control.ts'
+import {buildCorrectedSignatureColumns, type ControlPaperApproval} from '../from-paper.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
-import {chiefAuditorTitle, reportSheets} from './report.paper.ts'
+import {chiefAuditorTitle, controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, controlReviews, findControlReview, reportById} from './report.store.ts'
 import {
-  firstSentOn,
+  getReportFirstSentDate,
   isControlReportOpen,
   type MergedReport,
   managementVerdict,
@@ -136,7 +136,7 @@ export async function resetReportToCollecting(tx: Tx, report: ReportTable): Prom
  */
 export async function loadAssessmentsToMerge(db: Reader, reportId: string) {
   const called = await listReportAssessments(db, reportId)
-  const rows = await rowsOfReport(db, reportId)
+  const rows = await listAssessmentRowsOfReport(db, reportId)
   const sent = called.filter(({state}) => state === 'submitted')
   const sheetRows = sent.flatMap(({id, agency}) =>
     rows
@@ -146,7 +146,12 @@ export async function loadAssessmentsToMerge(db: Reader, reportId: string) {
   return {sent, lines: sheetRows, missing: called.filter(({state}) => state !== 'submitted').map(({agency}) => agency)}
 }
 
-export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeFields>, version: number) {
+export async function mergeAssessmentsIntoReport(
+  tx: Tx,
+  id: string,
+  input: Input<typeof mergeFields>,
+  version: number,
+) {
   const report = await lockOpenReport(tx, id, version)
   const {rows: chosen, verdict: text, ...texts} = input
   const verdict = text ?? managementVerdict(parseMergedReport(report)) ?? 'adequate'
@@ -179,7 +184,7 @@ export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Appro
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
   if (tx.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
   await controlReports.change(tx, report, {state: 'proposed'}, 'proposed')
-  return submitForApproval(tx, deps, {matter: controlMatters.certificate, subjectId: id, ...input})
+  return submitForApproval(tx, deps, {matter: controlApprovalTypes.certificate, subjectId: id, ...input})
 }
 
 type Sending = {letter: string; sentOn: Day; formsSent?: string[]}
@@ -229,7 +234,12 @@ export async function amendReport(tx: Tx, id: string, reason: string, version: n
     agencies: await agencyVersions(tx.db, id),
     review: (await findControlReview(tx.db, id))?.version ?? 0,
   }
-  const amends = {reason, signedOn: merged?.amends?.signedOn ?? signedOn, sentOn: firstSentOn(report), before}
+  const amends = {
+    reason,
+    signedOn: merged?.amends?.signedOn ?? signedOn,
+    sentOn: getReportFirstSentDate(report),
+    before,
+  }
   const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null}
   const content = JSON.stringify({...merged, amends})
   await controlReports.change(tx, report, {...unsigned, content, state: 'reviewed'}, 'revised', {reason})
@@ -313,7 +323,7 @@ export async function signReview(tx: Tx, deps: Deps, id: string, version: number
   const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditorTitle])
   await controlReviews.change(tx, review, {state: 'signed', signedOn, signature}, 'signed')
   await controlReports.change(tx, report, {state: 'reviewed'}, 'reviewed')
-  await archiveIssuedDocument(tx, deps, reportSheets[6], id, {on: signedOn})
+  await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[6], id, {on: signedOn})
 }
 
 function assertSignable(report: ReportTable, doneOn: Day): void {
@@ -345,7 +355,7 @@ export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: 
   const content = reviewedOn && reviewedOn <= input.doneOn ? report.content : JSON.stringify(merged)
   await controlReports.change(tx, report, {state: 'proposed', content}, 'proposed')
   await submitForApproval(tx, deps, {
-    matter: controlMatters.certificate,
+    matter: controlApprovalTypes.certificate,
     subjectId: id,
     route: null,
     note: null,
@@ -353,10 +363,10 @@ export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: 
   })
 }
 
-export const controlReportSignedPaperAct: PaperAct = {
+export const controlReportOnPaperHandler: OnPaperHandler = {
   label: 'control.act.report',
   subject: reportSubject,
-  power: createApprovalAuthority(controlMatters.certificate),
+  power: createApprovalSigningPolicyLoader(controlApprovalTypes.certificate),
   async mayKeep(db, ability, {subjectId}) {
     const report = await reportById(db, subjectId)
     return report !== undefined && can(ability, 'edit', reportSubject, report)
@@ -366,16 +376,16 @@ export const controlReportSignedPaperAct: PaperAct = {
     const {doneOn: on} = facts
     assertSignable(report, on)
     if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
-    await controlReports.change(tx, report, correctedSignature(report, facts))
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await controlReports.change(tx, report, buildCorrectedSignatureColumns(report, facts))
+    await correctPriorPaperApproval(tx, deps, entry, facts)
     for (const form of [1, 4, 5] as const)
-      await archiveIssuedDocument(tx, deps, reportSheets[form], report.id, {on, isSamePaper: true})
+      await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[form], report.id, {on, isSamePaper: true})
   },
   async withdraw(tx, entry, reason) {
     const report = await controlReports.locked(tx, entry.subjectId, null)
     const merged = parseMergedReport(report)
     if (!merged) throw conflict('control.problem.notSigned')
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
     const {onPaper, ...rest} = merged
     // The addressee is set only when the agencies' assessments are merged. A report without an addressee was therefore
     // never merged in Mukda, and has no content to keep.

@@ -4,7 +4,13 @@ import type {PageReader} from '#web'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {isAssessmentOverdue} from '../assessment/assessment.ts'
 import {assessmentPath, mapControlComponents, reportPath, reportSubject, reviewSubject} from '../control.ts'
-import {type ControlPageSection, type ControlPageView, controlStateBadge, stepLink, toLabelledFacts} from '../page.ts'
+import {
+  buildControlFormLink,
+  type ControlPageSection,
+  type ControlPageView,
+  controlStateBadge,
+  toLabelledFacts,
+} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {loadReportDeadlines} from '../tasks.ts'
 import {isReportAmendable, isReportUntouched} from './report.actions.ts'
@@ -56,7 +62,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
   ])
   const canEdit = can(ability, 'edit', reportSubject, report)
   const isAuditor = can(ability, 'write', reviewSubject, report)
-  const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
+  const link = (name: string, path: string) => buildControlFormLink(name, `${reportPath(id)}/${path}`, t)
   const {onPaper, amends} = parseMergedReport(report) ?? {}
   const merged = state === 'collecting' || onPaper ? null : parseMergedReport(report)
   const open = isControlReportOpen(report)

@@ -11,21 +11,26 @@ import {
   listRecordDecisions,
   textBlock,
 } from '#services/approvals'
-import {archiveIssuedDocument, type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {
+  archiveIssuedDocument,
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
-import {controlMatters, governorApprovalRoutes, reportPath, reportSubject} from '../control.ts'
+import {controlApprovalTypes, governorApprovalRoutes, reportPath, reportSubject} from '../control.ts'
 import {
   buildComponentsForm,
   buildControlDocument,
   buildControlEvaluationForm,
+  buildUnverifiedWordingWarnings,
   type ControlFormPage,
   type ControlFormRow,
   formatFiscalYearEnd,
-  longDay,
-  seeScanText,
+  formatLongThaiDate,
+  paperOnlyFormPlaceholder,
   sheetView,
-  uncheckedFormNotes,
 } from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {controlReports, findControlReview, reportById} from './report.store.ts'
@@ -64,7 +69,7 @@ function formOne(report: ReportTable, merged: MergedReport, review: ReviewTable 
     to: addressee ?? '',
     blocks: [
       ...(amends
-        ? [textBlock(`ฉบับแก้ไขของรายงานที่ลงนามเมื่อวันที่ ${longDay(amends.signedOn)} เหตุที่แก้ไข: ${amends.reason}`)]
+        ? [textBlock(`ฉบับแก้ไขของรายงานที่ลงนามเมื่อวันที่ ${formatLongThaiDate(amends.signedOn)} เหตุที่แก้ไข: ${amends.reason}`)]
         : []),
       textBlock(
         `${province} ได้ประเมินผลการควบคุมภายในของหน่วยงาน สำหรับปีสิ้นสุดวันที่ ${formatFiscalYearEnd(fiscalYear)} ด้วยวิธีการที่หน่วยงานกำหนด ซึ่งเป็นไปตาม${standard} ${assurance}`,
@@ -137,7 +142,7 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
       isUp: report.state === 'proposed',
     }
     const leaf = merged.onPaper
-      ? {form: `แบบ ปค.${form}`, head: [titleOf(form, report, merged)], blocks: [textBlock(seeScanText)]}
+      ? {form: `แบบ ปค.${form}`, head: [titleOf(form, report, merged)], blocks: [textBlock(paperOnlyFormPlaceholder)]}
       : signedByGovernor[form](report, merged, await findControlReview(db, id))
     return buildControlDocument(titleOf(form, report, merged), reportPath(id), [leaf], signing)
   },
@@ -159,7 +164,7 @@ const reviewSheet: DocumentTemplate = {
 }
 
 /** The templates of the province's forms, by form number. Each is archived under the report's ID. */
-export const reportSheets = {1: sheet(1), 4: sheet(4), 5: sheet(5), 6: reviewSheet}
+export const controlReportPrintTemplates = {1: sheet(1), 4: sheet(4), 5: sheet(5), 6: reviewSheet}
 
 const toEmbeddedBlocks = ({form, head, to, blocks}: ControlFormPage): DocumentBlock[] => [
   headingBlock(`${form} ${head[to === undefined ? 1 : 0]}`),
@@ -182,7 +187,7 @@ export const certificateApproval: ApprovalKind = {
     const reviewedOn = (await findControlReview(db, id))?.signedOn ?? ''
     return report && [fiscalYearEnd(report.fiscalYear), reviewedOn].sort().at(-1)
   },
-  doubt: async (db, _, t) => (await uncheckedFormNotes(db, t, true))[0]?.text,
+  doubt: async (db, _, t) => (await buildUnverifiedWordingWarnings(db, t, true))[0]?.text,
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, state} = await controlReports.require(db, ability, id, 'edit')
     const record = {subject: reportSubject, subjectId: id, unitId}
@@ -196,14 +201,14 @@ export const certificateApproval: ApprovalKind = {
     const {sent, missing, province} = merged
     const title = `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}${merged.amends ? ' (ฉบับแก้ไข)' : ''}`
     const about = {unitId: report.unitId, unitName: province, title, amount: null}
-    if (merged.onPaper) return {...about, document: {opening: seeScanText, blocks: [], closing: ''}}
+    if (merged.onPaper) return {...about, document: {opening: paperOnlyFormPlaceholder, blocks: [], closing: ''}}
     if (review?.state !== 'signed' || !review.signedOn) return null
     const leaves = [formOne(report, merged, review), formSix(report, merged, review)]
     const annexes = [signedByGovernor[4](report, merged), signedByGovernor[5](report, merged)]
     return {
       ...about,
-      ...shippedBody({
-        kind: controlMatters.certificate,
+      ...buildBodyFromStandardWording({
+        kind: controlApprovalTypes.certificate,
         unitId: report.unitId,
         shipped: shippedRequest,
         required: {
@@ -215,7 +220,7 @@ export const certificateApproval: ApprovalKind = {
         optional: {
           จำนวนหน่วยงานที่ส่ง: String(sent),
           จำนวนหน่วยงานที่แจ้ง: String(sent + missing.length),
-          วันที่สอบทาน: longDay(review.signedOn),
+          วันที่สอบทาน: formatLongThaiDate(review.signedOn),
         },
       }),
     }
@@ -229,7 +234,8 @@ export const certificateApproval: ApprovalKind = {
       {state: 'signed', signedOn: on, signature: JSON.stringify(signature)},
       'signed',
     )
-    for (const form of [1, 4, 5] as const) await archiveIssuedDocument(tx, deps, reportSheets[form], id, {on})
+    for (const form of [1, 4, 5] as const)
+      await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[form], id, {on})
   },
   async reopen(tx, id) {
     const report = await controlReports.locked(tx, id, null)

@@ -2,8 +2,8 @@ import {z} from 'zod'
 import {type Action, can, type Reader, type Translate} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
 import {paperApprovalFields, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssuedDocument, signerNote} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
+import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -16,33 +16,33 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {problemAt, requiredTickedIds} from '#web/fields'
+import {buildFieldError, requiredTickedIds} from '#web/fields'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {
-  controlMatters,
+  controlApprovalTypes,
   controlPath,
   mapControlComponents,
   reportPath,
   reportSubject,
   reviewSubject,
 } from '../control.ts'
-import {controlForms, controlProposalForm, editableProvince} from '../forms.ts'
+import {controlProposalForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
 import {showControlRecord} from '../page.ts'
 import {showScannedForm} from '../scanned-form.ts'
-import {joinNonEmptyLines, uncheckedFormNotes} from '../sheet.ts'
+import {buildUnverifiedWordingWarnings, joinNonEmptyLines} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
 import * as act from './report.actions.ts'
 import {reportPage} from './report.page.ts'
-import {reportSheets} from './report.paper.ts'
+import {controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, findControlReview} from './report.store.ts'
 import {
-  formsSentWith,
+  controlReportFormNumbers,
+  listSentFormNumbers,
   managementVerdict,
   maxMergedTextLength,
   mergeFields,
   parseMergedReport,
-  reportForms,
   reviewFields,
   validateControlReview,
 } from './report.ts'
@@ -107,11 +107,11 @@ export const reportRoutes: DefinePages = (router, deps) => {
   const {db, clock} = deps
   const readable = loadById(deps, controlReports, 'read')
   const editable = loadById(deps, controlReports, 'edit')
-  const form = controlForms(router, deps, crumbOf)
+  const form = createControlFormGroup(router, deps, crumbOf)
   const recentYear = () => field.integer(fiscalYearOf(clock.today()) - 5, fiscalYearOf(clock.today()))
-  controlForms<string>(router, deps)('call', {
+  createControlFormGroup<string>(router, deps)('call', {
     path: reportPath('new'),
-    load: editableProvince(deps, reportSubject),
+    load: createEditableProvinceIdLoader(deps, reportSubject),
     fields: {fiscalYear: recentYear(), ...callFields},
     adapt: async (unitId) => ({
       fiscalYear: recentYear(),
@@ -136,17 +136,17 @@ export const reportRoutes: DefinePages = (router, deps) => {
   })
   router.get(`${reportRoute}/print/:form`, async (ctx) => {
     const report = await readable(ctx)
-    const [, sheet] = Object.entries(reportSheets).find(([form]) => form === ctx.params.form) ?? []
+    const [, sheet] = Object.entries(controlReportPrintTemplates).find(([form]) => form === ctx.params.form) ?? []
     if (!sheet) throw notFound()
     const review = await findControlReview(db, report.id)
-    const state = sheet === reportSheets[6] ? review?.state : null
+    const state = sheet === controlReportPrintTemplates[6] ? review?.state : null
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
     const t = translatorFor(ctx)
-    const drafting = sheet === reportSheets[6] ? state === 'draft' : report.signedOn === null
+    const drafting = sheet === controlReportPrintTemplates[6] ? state === 'draft' : report.signedOn === null
     if (await showScannedForm(ctx, deps, sheet, {subject: reportSubject, id: report.id, drafting})) return
     const since = [
       ...(state === 'void' || (drafting && review?.state === 'void') ? [signerNote(t, {key: 'control.voided'})] : []),
-      ...(await uncheckedFormNotes(db, t, drafting)),
+      ...(await buildUnverifiedWordingWarnings(db, t, drafting)),
     ]
     await showIssuedDocument(ctx, deps, sheet, report.id, {drafting, since, isProposed: report.state === 'proposed'})
   })
@@ -185,7 +185,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     values: mergeValues,
     questions: (report, {verdict}) => (verdict || parseMergedReport(report) ? [] : [{key: 'control.noVerdict'}]),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => act.mergeReport(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.mergeAssessmentsIntoReport(tx, id, input, version),
   })
   form('propose', {
     path: `${reportRoute}/proposal`,
@@ -194,7 +194,12 @@ export const reportRoutes: DefinePages = (router, deps) => {
     page: ({id, state}, t) => ({
       callout:
         state === 'reviewed'
-          ? draftCallout(t, requestDocumentName(controlMatters.certificate), id, `${reportPath(id)}/print/1`)
+          ? buildDraftLinksNotice(
+              t,
+              requestDocumentName(controlApprovalTypes.certificate),
+              id,
+              `${reportPath(id)}/print/1`,
+            )
           : null,
     }),
     version: ({version}) => version,
@@ -204,7 +209,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     path: `${reportRoute}/from-paper`,
     load: editable,
     fields: paperApprovalFields,
-    widgets: offerSigners(deps, 'control-report-signed'),
+    widgets: createSignerSuggestions(deps, 'control-report-signed'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordSignedReport(tx, deps, id, input, version),
   })
@@ -226,17 +231,17 @@ export const reportRoutes: DefinePages = (router, deps) => {
     fields: {
       letter: field.text(120, {width: 'medium'}),
       sentOn: field.actDay(),
-      formsSent: field.checkboxes(reportForms, 'control.form', {optional: true, help: true}),
+      formsSent: field.checkboxes(controlReportFormNumbers, 'control.form', {optional: true, help: true}),
     },
     values: (report) => ({
       letter: report.letter,
       sentOn: report.sentOn ?? clock.today(),
-      formsSent: formsSentWith(report) ?? [],
+      formsSent: listSentFormNumbers(report) ?? [],
     }),
     version: ({version}) => version,
     check: ({sentOn}, {signedOn}) =>
       sentOn && signedOn && (sentOn < signedOn || sentOn > clock.today())
-        ? [problemAt('sentOn', 'control.problem.sentOn', {day: signedOn})]
+        ? [buildFieldError('sentOn', 'control.problem.sentOn', {day: signedOn})]
         : [],
     run: (tx, {id}, input, {version}) => act.sendReport(tx, id, input, version),
   })

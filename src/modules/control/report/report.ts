@@ -3,7 +3,7 @@
 import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
-import {optionalChoice, problemAt, requiredTickedIds} from '#web/fields'
+import {buildFieldError, optionalChoice, requiredTickedIds} from '#web/fields'
 import {mapControlComponents} from '../control.ts'
 import type {ControlFormRow} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
@@ -63,18 +63,18 @@ export const parseMergedReport = ({content}: Pick<ReportTable, 'content'>): Merg
   content ? readMergedContent(content) : null
 
 /** Returns the date on which the report was first sent, so that an amendment does not make a timely report late. */
-export const firstSentOn = (report: ReportTable): Day | null =>
+export const getReportFirstSentDate = (report: ReportTable): Day | null =>
   parseMergedReport(report)?.amends?.sentOn ?? report.sentOn
 
-export const reportForms = ['1', '4', '5', '6']
+export const controlReportFormNumbers = ['1', '4', '5', '6']
 
 /**
  * Returns the numbers of the forms that were sent with a report. A report made in Mukda defaults to all forms. For a
  * report from paper they are undefined until entered.
  */
-export function formsSentWith(report: ReportTable): string[] | undefined {
+export function listSentFormNumbers(report: ReportTable): string[] | undefined {
   if (report.formsSent !== null) return readJson(report.formsSent)
-  return parseMergedReport(report)?.onPaper ? undefined : reportForms
+  return parseMergedReport(report)?.onPaper ? undefined : controlReportFormNumbers
 }
 
 export const maxMergedTextLength = 16_000
@@ -82,7 +82,7 @@ export const maxMergedTextLength = 16_000
 export const mergeFields = {
   addressee: field.text(240, {help: true}),
   ...mapControlComponents(() => field.textarea(maxMergedTextLength, {rows: 6})),
-  verdict: field.parsedBy(field.radios(verdicts, 'control.verdict', {help: true}), optionalChoice(verdicts)),
+  verdict: field.withSchema(field.radios(verdicts, 'control.verdict', {help: true}), optionalChoice(verdicts)),
   rows: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
 }
 
@@ -98,6 +98,6 @@ export type ReviewInput = Input<typeof reviewFields>
 
 export function validateControlReview({opinion, risksSeen, observations}: Partial<ReviewInput>) {
   if (opinion === 'adequate')
-    return risksSeen || observations ? [problemAt('opinion', 'control.problem.hasObservations')] : []
-  return opinion && observations === null ? [problemAt('observations', 'control.problem.observations')] : []
+    return risksSeen || observations ? [buildFieldError('opinion', 'control.problem.hasObservations')] : []
+  return opinion && observations === null ? [buildFieldError('observations', 'control.problem.observations')] : []
 }

@@ -1,7 +1,7 @@
 // A user can be barred from a complaint, for example one that concerns them. This file turns those bars into permission
 // rules, so that every `can` and `visible` check hides the complaint.
 import {type ActorLinkName, type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
-import {linkSubject} from '../link/link.ts'
+import {referralSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {type BarListKind, listBarredRecords} from './concern.store.ts'
 import {matterReaderRoles} from './concern.ts'
@@ -18,7 +18,7 @@ declare module '#core' {
 
 const barListName = (tie: BarListKind): ActorLinkName => `damrongtham.barred-${tie}`
 
-export const loadBarActorLinks: LoadActorLinks = async (db, actor, day) => {
+export const loadBarredRecordIds: LoadActorLinks = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
   // A user who acts for an office holder is normally also barred from the complaints from which that holder is barred.
   // This does not apply if the user's own role gives access to complaints, as for a deputy governor acting for the
@@ -30,14 +30,14 @@ export const loadBarActorLinks: LoadActorLinks = async (db, actor, day) => {
   return Object.fromEntries([...byTie].map(([tie, rows]) => [barListName(tie), rows.map(({id}) => id)]))
 }
 
-export const barAbilities: DefineAbilities = ({allow, forbid, tied}) => {
+export const complaintExclusionAbilities: DefineAbilities = ({allow, forbid, tied}) => {
   const among = (tie: BarListKind) => ({$in: tied(barListName(tie))})
   // If the head of the Damrongtham complaint centre is barred from a complaint, the centre's officers may close that
   // complaint instead.
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})
   if (among('matters').$in.length === 0) return
   forbid(['list', 'read', 'edit', 'settle'], matterSubject, {id: among('matters')})
-  forbid('manage', linkSubject, {matterId: among('matters')})
+  forbid('manage', referralSubject, {matterId: among('matters')})
   forbid('manage', 'Decision', {id: among('papers')})
   forbid('manage', 'DecisionStep', {decisionId: among('papers')})
   if (among('offers').$in.length > 0) forbid('place', 'AgendaOffer', {id: among('offers')})

@@ -2,7 +2,7 @@ import type {Reader, Tx} from '#core'
 import {invalid} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {type ConcernCorrection, parseConcernAnswer} from './concern.form.ts'
@@ -89,16 +89,18 @@ export async function parseConcernCorrection(db: Reader, day: Day, matter: Matte
   const answer = await parseConcernAnswer({db, provinceId: matter.unitId, day}, input, staying)
   const isEmpty = answer.bars === null && existing.length === 0
   const problems = [
-    ...(ids.every((id) => ticked.some((bar) => bar.id === id)) ? [] : [problemAt('lifted', 'form.choiceUnknown')]),
+    ...(ids.every((id) => ticked.some((bar) => bar.id === id))
+      ? []
+      : [buildFieldError('lifted', 'form.choiceUnknown')]),
     ...answer.problems,
-    ...(isEmpty ? [problemAt('named', 'concern.problem.unanswered')] : []),
-    ...(lifted.length > 0 && reason === null ? [problemAt('reason', 'concern.problem.why')] : []),
+    ...(isEmpty ? [buildFieldError('named', 'concern.problem.unanswered')] : []),
+    ...(lifted.length > 0 && reason === null ? [buildFieldError('reason', 'concern.problem.why')] : []),
   ]
   return {lifted, answer, problems}
 }
 
 /** Adds bars, and lifts others with a reason. @throws Refusal not-found; forbidden; conflict; invalid */
-export async function correctConcern(tx: Tx, id: string, input: ConcernCorrection, version: number): Promise<void> {
+export async function correctMatterBars(tx: Tx, id: string, input: ConcernCorrection, version: number): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const {lifted, answer, problems} = await parseConcernCorrection(tx.db, tx.today, matter, input)
   if (problems.length > 0) throw invalid(problems)

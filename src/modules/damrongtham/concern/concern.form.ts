@@ -7,13 +7,13 @@ import {resolveOfficialByName} from '#modules/integrity'
 import {listOfficialRelatives} from '#modules/personnel'
 import {cleanText, type Day, isSameFullName} from '#thai'
 import {buildTranslatedOptions, field, type Input} from '#web'
-import {optionalChoice, problemAt} from '#web/fields'
+import {buildFieldError, optionalChoice} from '#web/fields'
 import {idCheckboxesField} from '../desk/matter-form.ts'
 import {listRecipientAgencies} from '../link/letter.ts'
 import {thai} from '../notification/notification.ts'
 import {listMatterRoleHolders} from './concern.store.ts'
 import {barrablePosts, barsAllCentreStaff, buildPersonBar, type MatterBar, type MatterRoleHolder} from './concern.ts'
-import {barsOnPost} from './mention.ts'
+import {buildBarsForPosition} from './mention.ts'
 
 const maxNames = 30
 
@@ -56,7 +56,7 @@ export const concernCorrectionFields = {
 export type ConcernCorrection = Input<typeof concernCorrectionFields>
 
 /** Loads the `headOf` field with the province's agencies as options, for a form's `adapt` hook. */
-export const concernChoices = async ({db, clock}: Deps, provinceId: string) => ({
+export const loadAgencyHeadField = async ({db, clock}: Deps, provinceId: string) => ({
   headOf: headOfField(await listRecipientAgencies(db, provinceId, clock.today())),
 })
 
@@ -64,7 +64,7 @@ export const concernChoices = async ({db, clock}: Deps, provinceId: string) => (
  * Prefills the form that asks whom a matter concerns with the people mentioned in the matter's text. Those people are
  * provisionally barred from the matter, and regain access only if a user deliberately removes them from the form.
  */
-export function concernValues(existingBars: readonly MatterBar[]) {
+export function prefillConcernForm(existingBars: readonly MatterBar[]) {
   const mentioned = existingBars.filter(({why}) => why === 'mentioned')
   return {
     named: mentioned.flatMap(({post}) => post ?? []),
@@ -79,7 +79,8 @@ export function concernValues(existingBars: readonly MatterBar[]) {
 async function barsOnNames(where: ProvinceContext, holders: readonly MatterRoleHolder[], typed: string | null) {
   const names = [...new Set((typed ?? '').split('\n').map(cleanText))].filter(Boolean)
   const bars: MatterBar[] = []
-  const problems = names.length > maxNames ? [problemAt('accused', 'intake.problem.tooMany', {most: maxNames})] : []
+  const problems =
+    names.length > maxNames ? [buildFieldError('accused', 'intake.problem.tooMany', {most: maxNames})] : []
   for (const name of names.slice(0, maxNames)) {
     const accounts = holders.filter((holder) => isSameFullName(holder.name, name))
     bars.push(...accounts.map((holder) => buildPersonBar(holder, 'named')))
@@ -87,7 +88,7 @@ async function barsOnNames(where: ProvinceContext, holders: readonly MatterRoleH
     const found = await resolveOfficialByName(where, name.slice(0, 240))
     if (!('key' in found)) bars.push(buildPersonBar({...found, accountId: null}, 'named'))
     else if (found.key !== 'docket.problem.notInRegister') problems.push({field: 'accused', message: found})
-    else problems.push(problemAt('accused', 'concern.problem.unknown', found.values))
+    else problems.push(buildFieldError('accused', 'concern.problem.unknown', found.values))
   }
   return {bars, problems}
 }
@@ -128,21 +129,21 @@ export async function parseConcernAnswer(
   const holders = await listMatterRoleHolders(where.db, where.day)
   const byName = await barsOnNames(where, holders, accused)
   const bars = [
-    ...barrablePosts.flatMap((post) => (named.includes(post) ? barsOnPost(holders, post, 'named') : [])),
+    ...barrablePosts.flatMap((post) => (named.includes(post) ? buildBarsForPosition(holders, post, 'named') : [])),
     ...byName.bars,
   ]
   const agency = agencies.find(({id}) => id === headOf)
   if (agency) {
     const inAgency = holders.filter(({scopeId}) => scopeId === agency.id)
     const head = thai('concern.headOf', {agency: agency.name}).slice(0, 240).trim()
-    for (const bar of barsOnPost(inAgency, 'unit-head', 'named'))
+    for (const bar of buildBarsForPosition(inAgency, 'unit-head', 'named'))
       bars.push({...bar, agencyId: agency.id, name: bar.accountId ? bar.name : head})
   }
   bars.push(...(await barsOnKin(where, holders, bars)))
   const all = [...existingBars, ...bars]
   if (named.includes('nobody') && (all.length > 0 || accused))
-    problems.push(problemAt('named', `concern.problem.${existingBars.length > 0 ? 'stillBarred' : 'both'}`))
+    problems.push(buildFieldError('named', `concern.problem.${existingBars.length > 0 ? 'stillBarred' : 'both'}`))
   else if (bars.length > 0 && barsAllCentreStaff(holders, all))
-    problems.push(problemAt('named', 'concern.problem.nobodyLeft'))
+    problems.push(buildFieldError('named', 'concern.problem.nobodyLeft'))
   return {bars, problems: [...problems, ...byName.problems]}
 }

@@ -1,11 +1,11 @@
 import type {Deps, Translate} from '#core'
 import {type Ctx, type Routes, redirectAfterChange} from '#web'
-import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
+import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen, matterPath, mattersPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
-import {correctConcern, isConfirmedBar, parseConcernCorrection} from './concern.actions.ts'
-import {concernChoices, concernCorrectionFields, concernValues} from './concern.form.ts'
+import {correctMatterBars, isConfirmedBar, parseConcernCorrection} from './concern.actions.ts'
+import {concernCorrectionFields, loadAgencyHeadField, prefillConcernForm} from './concern.form.ts'
 import {listMatterBars} from './concern.store.ts'
 import {type BarTable, concernPath, isSameBar} from './concern.ts'
 
@@ -14,22 +14,22 @@ export function concernRoutes(router: Routes, deps: Deps): void {
   form('concern', {
     path: concernPath(':id'),
     fields: concernCorrectionFields,
-    adapt: ({unitId}) => concernChoices(deps, unitId),
+    adapt: ({unitId}) => loadAgencyHeadField(deps, unitId),
     async widgets({id}, t) {
-      const items = barItems((await listMatterBars(deps.db, id)).filter(isConfirmedBar), t)
+      const items = buildAccessBarListItems((await listMatterBars(deps.db, id)).filter(isConfirmedBar), t)
       const options = items.map(({id, label}) => ({value: id, label}))
       return options.length > 0
         ? {named: {optional: true}, lifted: {help: true, options}}
         : {lifted: null, reason: null}
     },
-    values: async ({id}) => concernValues(await listMatterBars(deps.db, id)),
+    values: async ({id}) => prefillConcernForm(await listMatterBars(deps.db, id)),
     version: ({version}) => version,
-    page: leadWithMatterTitle('concern'),
+    page: prefixIntroWithMatterTitle('concern'),
     check: async (input, matter) =>
       hasUnparsedField(input)
         ? (await parseConcernCorrection(deps.db, deps.clock.today(), matter, input)).problems
         : [],
-    run: (tx, {id}, input, {version}) => correctConcern(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => correctMatterBars(tx, id, input, version),
     respond: (_, {id}, ctx) => redirectUnlessBarred(ctx, deps, matterPath(id), 'concern.said'),
   })
 }
@@ -44,7 +44,7 @@ export async function redirectUnlessBarred(ctx: Ctx, deps: Deps, location: strin
 }
 
 /** Builds the display list of bars without duplicates, because merged matters may each bar the same person. */
-export const barItems = (bars: readonly BarTable[], t: Translate) =>
+export const buildAccessBarListItems = (bars: readonly BarTable[], t: Translate) =>
   bars
     .filter((bar) => bars.find((other) => isSameBar(other, bar)) === bar)
     .map(({id, post, accountId, name, why}) => ({
@@ -60,7 +60,7 @@ export const concernSection: MatterSection = async ({deps, matter, may, t}) => {
     ...(isUnasked ? ['unasked'] : bars.length === 0 ? ['none'] : []),
     ...(matter.centreOnly === 1 ? ['centreOnly'] : []),
   ]
-  const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: barItems(bars, t)}
+  const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: buildAccessBarListItems(bars, t)}
   // This is not the next step for a new matter, because triage asks the same question.
   const next = isMatterOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
   return {

@@ -3,7 +3,7 @@ import {type Actor, cachedQuery, type Reader, type Role, withEvents} from '#core
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {matterOfferSubjects} from '../field/committee-withdrawal.ts'
-import {linkSubject} from '../link/link.ts'
+import {referralSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {type BarTable, barrablePosts, centreRoles, type MatterRoleHolder} from './concern.ts'
 
@@ -41,14 +41,14 @@ export function listMatterBars(db: Reader, matterId: string): Promise<BarTable[]
 
 const notOpen = ['closed', 'handed-over', 'joined'] as const
 
-export const barsOfOpenMatters = (db: Reader) =>
+export const listOpenMatterBars = (db: Reader) =>
   selectBarsWithMatters(db)
     .selectAll('bar')
     .select('matter.id as closes')
     .where('matter.state', 'not in', notOpen)
     .execute()
 
-export const anyOpenMatter = (db: Reader) =>
+export const findAnyOpenMatter = (db: Reader) =>
   db.selectFrom('matter').select('id').where('state', 'not in', notOpen).limit(1).executeTakeFirst()
 
 /**
@@ -139,7 +139,7 @@ const listKindColumn = (name: BarListKind) => sql.lit(name).as('tie')
 function selectBarredRecords(db: Reader, lookup: BarLookup) {
   const letters = db
     .selectFrom('link')
-    .innerJoin('decision', (on) => on.on('decision.subject', '=', linkSubject).onRef('subjectId', '=', 'link.id'))
+    .innerJoin('decision', (on) => on.on('decision.subject', '=', referralSubject).onRef('subjectId', '=', 'link.id'))
   const items = db.selectFrom('agendaItem').where('sourceSubject', 'in', matterOfferSubjects)
   const offers = db.selectFrom('agendaOffer').where('subject', 'in', matterOfferSubjects)
   const closed = selectBarredMatters(db, lookup)

@@ -1,7 +1,7 @@
 // Detects whether a matter's text mentions users who have access to matters. Users are matched by name, as in
 // disciplinary cases. The centre's superiors, such as the governor, are also matched by job title.
 import {mentionsFullName, mentionsPosition} from '#modules/integrity'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {thai} from '../notification/notification.ts'
 import {buildPersonBar, type MatterBar, type MatterRoleHolder, matterReaderRoles} from './concern.ts'
 
@@ -14,7 +14,7 @@ const postsAboveCentre = ['governor', 'deputy-governor', 'head-of-office'] as co
 const falseGovernorMentions = /(?<!ร้อง)เรียน(ท่าน)?(รอง)?ผู้ว่า|ผู้ว่า(จ้าง|งงาน|คดี)/g
 
 /** Builds a bar for each holder of a position, or one bar without a person if the position is vacant. */
-export function barsOnPost(
+export function buildBarsForPosition(
   holders: readonly MatterRoleHolder[],
   post: NonNullable<MatterBar['post']>,
   why: MatterBar['why'],
@@ -25,12 +25,12 @@ export function barsOnPost(
 }
 
 export function detectMentionBars(text: string, holders: readonly MatterRoleHolder[]): MatterBar[] {
-  const written = searchText(text).replace(falseGovernorMentions, '-')
+  const written = buildNormalisedSearchText(text).replace(falseGovernorMentions, '-')
   const readers = holders.filter(({role}) => matterReaderRoles.some((each) => each === role))
   return [
     ...postsAboveCentre
       .filter((post) => mentionsPosition(written, post))
-      .flatMap((post) => barsOnPost(holders, post, 'mentioned')),
+      .flatMap((post) => buildBarsForPosition(holders, post, 'mentioned')),
     ...readers
       .filter((reader) => mentionsFullName(written, reader))
       .map((reader) => buildPersonBar(reader, 'mentioned')),

@@ -2,13 +2,13 @@
 // matters.
 import {type RecordedEvent, type Tx, transact, yieldToEventLoop} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
-import {buildApprovalRequest, hashRequestContent, parseFrozenNames, withdrawRequest} from '#services/approvals'
+import {buildApprovalRequest, hashRequestContent, parseNamesAtSubmission, withdrawRequest} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
 import {restrictMatterAtCommittees} from '../field/committee-withdrawal.ts'
-import {linkApprovalKind} from '../link/letter.paper.ts'
-import {listMatterLinks, serviceLinks} from '../link/link.store.ts'
-import {linkSubject} from '../link/link.ts'
-import {findPendingLinkApproval, resolveMatterSigner} from '../link/signer.ts'
+import {referralApprovalKind} from '../link/letter.paper.ts'
+import {listMatterReferrals, serviceLinks} from '../link/link.store.ts'
+import {referralSubject} from '../link/link.ts'
+import {findPendingReferralApproval, resolveMatterSigner} from '../link/signer.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {addMatterBars, barMentionedPeople} from './concern.actions.ts'
@@ -50,12 +50,12 @@ export async function propagateMatterBars(tx: Tx, events: readonly RecordedEvent
  * that the letter needs a different signer, addressee or wording.
  */
 async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
-  for (const link of await listMatterLinks(tx.db, matterId)) {
-    const approvalRequest = link.state === 'proposed' && (await findPendingLinkApproval(tx.db, link.id))
+  for (const link of await listMatterReferrals(tx.db, matterId)) {
+    const approvalRequest = link.state === 'proposed' && (await findPendingReferralApproval(tx.db, link.id))
     if (!approvalRequest) continue
     const {office, concernsHeadOf} = await resolveMatterSigner(tx.db, matterId, tx.today)
-    const asProposed = {names: parseFrozenNames(approvalRequest) ?? {}, requestId: approvalRequest.id}
-    const drawn = await buildApprovalRequest(tx.db, linkApprovalKind, link.id, asProposed)
+    const asProposed = {names: parseNamesAtSubmission(approvalRequest) ?? {}, requestId: approvalRequest.id}
+    const drawn = await buildApprovalRequest(tx.db, referralApprovalKind, link.id, asProposed)
     if (
       office === approvalRequest.office &&
       !concernsHeadOf(link.agencyId) &&
@@ -63,7 +63,7 @@ async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
       hashRequestContent(drawn) === approvalRequest.contentHash
     )
       continue
-    await withdrawRequest(tx, linkSubject, link.id)
+    await withdrawRequest(tx, referralSubject, link.id)
     await serviceLinks.change(tx, link, {state: 'returned'}, 'returned')
   }
 }

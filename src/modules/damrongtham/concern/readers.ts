@@ -2,7 +2,7 @@
 import type {Deps} from '#core'
 import {checkSecretRecordReaders, type HealthCheck} from '#services/health'
 import {readSetting} from '#services/settings'
-import {anyOpenMatter, barsOfOpenMatters, listMatterRoleHolders} from './concern.store.ts'
+import {findAnyOpenMatter, listMatterRoleHolders, listOpenMatterBars} from './concern.store.ts'
 import {filterUnbarredHolders, isCentreStaff} from './concern.ts'
 
 export const isCentreStaffed = async ({db, clock}: Deps): Promise<boolean> =>
@@ -12,8 +12,8 @@ export const isCentreStaffed = async ({db, clock}: Deps): Promise<boolean> =>
 
 export const matterReadersHealthCheck: HealthCheck = async ({db, clock}) => {
   const holders = await listMatterRoleHolders(db, clock.today())
-  const isInUse = (await readSetting(db, 'centre.open', clock.today())) === 'on' || (await anyOpenMatter(db))
-  const barsByMatter = Map.groupBy(await barsOfOpenMatters(db), ({closes}) => closes).values()
+  const isInUse = (await readSetting(db, 'centre.open', clock.today())) === 'on' || (await findAnyOpenMatter(db))
+  const barsByMatter = Map.groupBy(await listOpenMatterBars(db), ({closes}) => closes).values()
   const readers = isInUse
     ? [[], ...barsByMatter].map((bars) => filterUnbarredHolders(holders, bars).filter(isCentreStaff))
     : []

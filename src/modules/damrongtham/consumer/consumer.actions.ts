@@ -23,8 +23,8 @@ import {voidMatterResults} from '../notification/notification.actions.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, findDispute, findMediationByRound, listMediations, mediations} from './consumer.store.ts'
 import {consumerNotices, type DisputeCase, disputeSubject, nextDisputeStep} from './consumer.ts'
-import {agreementStep, disputeEndNotes, outcomeStep, referralStep, unsettledStep} from './ending.steps.ts'
-import {clockTime, mediationInvitationStep, mediationRecordStep} from './mediation.steps.ts'
+import {agreementStep, disputeEndNotes, disputeNotSettledStep, outcomeStep, referralStep} from './ending.steps.ts'
+import {mediationInvitationStep, mediationRecordStep, timeOfDaySchema} from './mediation.steps.ts'
 import {complaintSheetStep, evidenceReceivedStep, evidenceRequestStep, requireDispute} from './sheet.steps.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
@@ -35,7 +35,7 @@ export const disputeSteps: CaseSteps<DisputeCase> = {
   invitation: mediationInvitationStep,
   record: mediationRecordStep,
   agreement: agreementStep,
-  unsettled: unsettledStep,
+  unsettled: disputeNotSettledStep,
   referral: referralStep,
   outcome: outcomeStep,
 }
@@ -65,8 +65,8 @@ export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name
   )
 }
 
-const day = field.omissible(field.actDay())
-const text = field.omissible(longTextField({}))
+const day = field.asRemovableField(field.actDay())
+const text = field.asRemovableField(longTextField({}))
 
 /** The fields that correct a dispute. The form omits the fields of steps that were not taken. */
 export const disputeCorrectionFields = {
@@ -75,7 +75,7 @@ export const disputeCorrectionFields = {
   evidenceWanted: text,
   evidenceLetter: field.text(120, {optional: true}),
   settledOn: day,
-  terms: field.omissible(field.textarea(8000, {rows: 6})),
+  terms: field.asRemovableField(field.textarea(8000, {rows: 6})),
   unsettledKnownOn: day,
   referredOn: day,
   opinion: text,
@@ -88,7 +88,7 @@ type DisputeCorrection = Input<typeof disputeCorrectionFields>
 
 export const mediationCorrectionFields = {
   plannedOn: field.plannedDay(),
-  beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
+  beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, timeOfDaySchema),
   venue: field.text(240),
   letter: counterLetterNumberField,
   heldOn: field.actDay(),

@@ -11,7 +11,7 @@ import {findDispute, listReferredDisputes} from './consumer.store.ts'
  * Describes referred disputes as proposed agenda items. The committee learns neither who the buyer is nor what was said
  * in mediation.
  */
-export const offeredDisputes: AgendaProposalKind = {
+export const disputeAgendaProposals: AgendaProposalKind = {
   label: 'consumer.many',
   may: (ability) => canSome(ability, 'edit', matterSubject),
   offers: async ({db}, ability, which) =>

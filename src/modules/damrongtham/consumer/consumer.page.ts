@@ -3,7 +3,7 @@
 import {loadTimeline} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {loadRecordPanels} from '#web'
-import {dueCallout} from '../counter/law.ts'
+import {buildPendingDeadlinesCallout} from '../counter/law.ts'
 import {availableStepLinks, correctionPaths} from '../counter/step.ts'
 import type {MatterPageContext, MatterSection} from '../matter/section.ts'
 import {disputeSteps, loadDisputeCase} from './consumer.actions.ts'
@@ -24,7 +24,7 @@ export const consumerSection: MatterSection = async (reading) => {
   if (matter.nature !== 'consumer' && !(await findDispute(deps.db, id))) return {}
   const it = await loadDisputeCase(deps, deps.db, matter)
   const links = may.keep ? availableStepLinks(disputeSteps, it, 'consumer', disputePath(id), t) : []
-  const due = matter.state === 'ours' && dueCallout(listDisputeDeadlines(it), it.today, t)
+  const due = matter.state === 'ours' && buildPendingDeadlinesCallout(listDisputeDeadlines(it), it.today, t)
   const top = due ? {top: {view: 'partials/callout', model: due}} : {}
   if (!it.dispute) return {...top, ways: links}
   const [panels, history] = await Promise.all([

@@ -14,7 +14,7 @@ import {
   labelledValuesBlock,
   numberedParagraphs,
 } from '../counter/paper.ts'
-import {requireMatterAuthor} from '../letters/authorship.ts'
+import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {assertSignedBetween, letterNumberingReason} from '../letters/numbering.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
@@ -28,9 +28,9 @@ import {
 } from './consumer.store.ts'
 import {consumerNotices, disputeDocumentPath} from './consumer.ts'
 import {
+  buildDisputePartyDetails,
   buyerNamePlaceholder,
   complaintDetailsBlock,
-  disputePartyFacts,
   evidenceLetter,
   invitationLetters,
   referralLetters,
@@ -59,7 +59,7 @@ const bothSides: NonNullable<CounterDocumentPart['signers']> = [
  * Builds the receipt for the consumer, with the complaint's details and the four required notices. It always reflects
  * the current data, and is not archived.
  */
-export const noticesDocument = (deps: Deps, row: NumberedDispute) =>
+export const buildConsumerReceipt = (deps: Deps, row: NumberedDispute) =>
   buildCounterDocument(deps, deps.db, documentContext(row), [
     {
       title: 'ใบรับเรื่องร้องทุกข์และแจ้งสิทธิของผู้บริโภค',
@@ -92,7 +92,7 @@ function disputeTemplate(
       return buildCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
     },
     async requireAuthor(deps, db, caller, id) {
-      const author = await requireMatterAuthor(deps, db, caller, id)
+      const author = await requireMatterLetterEditor(deps, db, caller, id)
       if (!(await findDisputeWithNumber(db, id))?.[day]) throw notFound()
       return {
         ...author,
@@ -126,7 +126,7 @@ function mediationTemplate(
     },
     async requireAuthor(deps, db, caller, id) {
       const {disputeId, round, withdrawnOn, heldOn} = orNotFound(await mediationById(db, id))
-      const author = await requireMatterAuthor(deps, db, caller, disputeId)
+      const author = await requireMatterLetterEditor(deps, db, caller, disputeId)
       if (withdrawnOn) throw notFound()
       const href = `${disputeDocumentPath(disputeId, isRecord ? 'record' : 'invitation')}?round=${round}`
       return {...author, href, stage: isRecord || heldOn ? 'frozen' : 'unsigned'}
@@ -181,7 +181,7 @@ export const disputeTemplates = {
       on,
       blocks: [
         labelledValuesBlock({
-          ...disputePartyFacts(row),
+          ...buildDisputePartyDetails(row),
           สถานที่: venue,
           ผู้เข้าร่วม: present,
           ข้อเสนอ: offer,
@@ -197,7 +197,7 @@ export const disputeTemplates = {
       title: 'บันทึกข้อตกลงระงับข้อพิพาท',
       on,
       blocks: [
-        labelledValuesBlock(disputePartyFacts(row)),
+        labelledValuesBlock(buildDisputePartyDetails(row)),
         textBlock('คู่กรณีทั้งสองฝ่ายตกลงระงับข้อพิพาทด้วยความสมัครใจ ดังนี้'),
         ...linesToBlocks(row.terms),
         textBlock('คู่กรณีได้อ่านและเข้าใจข้อความโดยตลอดแล้ว จึงลงลายมือชื่อไว้เป็นหลักฐาน และต่างเก็บไว้ฝ่ายละหนึ่งฉบับ'),

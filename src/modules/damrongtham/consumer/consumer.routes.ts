@@ -1,20 +1,20 @@
 import {type Deps, type Reader, recordReadAccess, type Translate} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {fillModelPassages, showDocument, showIssuedDocument} from '#services/documents'
+import {fillRestrictedPassagesInModel, showDocument, showIssuedDocument} from '#services/documents'
 import {type Ctx, correctionForm, parseQueryParams, type Routes, withdrawalForm} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {counterDocumentView, handwritingBlank} from '../counter/paper.ts'
 import {
+  buildCompletedStepOptions,
   correctionPaths,
+  describeStepWithdrawalEffects,
   requireNamedEntry,
-  stepConsequences,
   stepForm,
   stepWithdrawalFields,
-  takenStepWidget,
   validateDateOrder,
 } from '../counter/step.ts'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
-import {matterConsequences} from '../matter/consequences.ts'
+import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {requireMatter} from '../matter/load.ts'
 import {loadPetitioner} from '../matter/matter.store.ts'
 import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
@@ -32,7 +32,7 @@ import {
   takeDisputeStep,
   toNullColumns,
 } from './consumer.actions.ts'
-import {disputeTemplates, noticesDocument} from './consumer.papers.ts'
+import {buildConsumerReceipt, disputeTemplates} from './consumer.papers.ts'
 import {disputes, findDisputeWithNumber, listMediations} from './consumer.store.ts'
 import {
   type DisputeCase,
@@ -58,8 +58,8 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
   async function follows(db: Reader, matter: MatterTable, t: Translate) {
     const it = await loadDisputeCase(deps, db, matter)
     return [
-      ...stepConsequences(listTakenDisputeSteps(it), listDisputeDeadlines(it), t),
-      ...(await matterConsequences(deps, db, matter.id, t)),
+      ...describeStepWithdrawalEffects(listTakenDisputeSteps(it), listDisputeDeadlines(it), t),
+      ...(await describeMatterCorrectionEffects(deps, db, matter.id, t)),
     ]
   }
   form('centreCorrection', {
@@ -68,7 +68,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     follows,
     ...withdrawalForm(deps, disputeStepWithdrawal),
     fields: stepWithdrawalFields,
-    widgets: ({it}, t) => takenStepWidget(listTakenDisputeSteps(it), t),
+    widgets: ({it}, t) => buildCompletedStepOptions(listTakenDisputeSteps(it), t),
     page: ({title}, t) => correctionPage('withdraw', 'steps', title, t),
   })
   form('centreCorrection', {
@@ -115,9 +115,9 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
       return [
         ...validateDateOrder([earliest, ['plannedOn', plannedOn]]),
         ...validateDateOrder([earliest, ['heldOn', heldOn], next, it.today]),
-        ...(offer && !mayRecord ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : []),
+        ...(offer && !mayRecord ? [buildFieldError('mayRecord', 'consumer.problem.mayRecord')] : []),
         ...(result === 'again' && round >= maxMediationMeetings(it)
-          ? [problemAt('result', 'centreCorrection.problem.lastMeeting')]
+          ? [buildFieldError('result', 'centreCorrection.problem.lastMeeting')]
           : []),
       ]
     },
@@ -163,7 +163,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
       ctx,
       deps,
       counterDocumentView,
-      fillModelPassages((await noticesDocument(deps, dispute)).model, fill),
+      fillRestrictedPassagesInModel((await buildConsumerReceipt(deps, dispute)).model, fill),
     )
   if (name) await recordReadAccess(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))
 }

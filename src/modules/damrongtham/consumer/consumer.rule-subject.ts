@@ -7,8 +7,8 @@ import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {
   disputeIds,
   disputesToEvaluate,
-  lastSheetChanges,
   listMediations,
+  loadComplaintSheetEditTimes,
   type NumberedDispute,
 } from './consumer.store.ts'
 import {
@@ -18,7 +18,7 @@ import {
   listMissingNotices,
   owesReferralAfterClosing,
 } from './consumer.ts'
-import {disputeResolvingForm} from './resolving-forms.ts'
+import {findFormToFixDisputeBreach} from './resolving-forms.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -67,7 +67,7 @@ export const disputeRuleSubject: RuleSubject = {
     )
     if (rows.length === 0) return []
     const law = await loadCounterDeadlines(deps, db)
-    const changedAt = await lastSheetChanges(db, pluckIds(rows.filter(hasUndatedNotices)))
+    const changedAt = await loadComplaintSheetEditTimes(db, pluckIds(rows.filter(hasUndatedNotices)))
     // Infers a date by which the consumer had received the required notices. If the complaint sheet was last saved by
     // the deadline, the notices ticked on it must have been given on time. A later save does not show when they were
     // given, so no date is returned.
@@ -98,7 +98,7 @@ export const disputeRuleSubject: RuleSubject = {
       occurrences: row.closedOn !== null && (on === null || row.closedOn <= on) ? lapsedByClosing(row) : {},
     }))
   },
-  mend: disputeResolvingForm,
+  mend: findFormToFixDisputeBreach,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
   touchedBy: {
     hears: [matterSubject],

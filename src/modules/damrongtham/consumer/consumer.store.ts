@@ -105,7 +105,7 @@ export function disputesToEvaluate(db: Reader, which: RecordBatch) {
 }
 
 /** Returns the instant at which the sheet of each dispute was last changed. Unchanged sheets are left out. */
-export async function lastSheetChanges(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadComplaintSheetEditTimes(db: Reader, ids: string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const events = await db
     .selectFrom('event')
@@ -119,7 +119,7 @@ export async function lastSheetChanges(db: Reader, ids: string[]): Promise<Map<s
 }
 
 /** Reads a dispute's matter with the dispute's notices and the result of its last meeting. */
-export const disputeProgress = (db: Reader, id: string) =>
+export const loadDisputeProgress = (db: Reader, id: string) =>
   withMatter(db)
     .leftJoin('mediation', (join) =>
       join.onRef('mediation.disputeId', '=', 'matter.id').on('mediation.withdrawnOn', 'is', null),

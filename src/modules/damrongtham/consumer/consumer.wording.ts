@@ -24,7 +24,7 @@ export const buyerNamePlaceholder = markWithheld('buyer', handwritingBlank)
  */
 const petitioner = (row: NumberedDispute) => markWithheld('petitioner', `ผู้ร้อง เรื่องที่ ${matterNumber(row)}`)
 
-export const disputePartyFacts = (row: NumberedDispute) => ({
+export const buildDisputePartyDetails = (row: NumberedDispute) => ({
   ผู้บริโภค: buyerNamePlaceholder,
   ผู้ประกอบธุรกิจ: row.firmName,
   เลขประจำตัวผู้เสียภาษี: row.firmTaxNumber,
@@ -34,7 +34,7 @@ export const disputePartyFacts = (row: NumberedDispute) => ({
 
 export const complaintDetailsBlock = (row: NumberedDispute, name = buyerNamePlaceholder) =>
   labelledValuesBlock({
-    ...disputePartyFacts(row),
+    ...buildDisputePartyDetails(row),
     ผู้บริโภค: name,
     วันที่ซื้อหรือทำสัญญา: row.boughtOn && longDay(row.boughtOn),
     ราคา: row.price === null ? null : `${formatBaht(row.price)} บาท`,

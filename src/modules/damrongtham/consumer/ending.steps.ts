@@ -4,7 +4,7 @@ import type {Deps, Tx} from '#core'
 import {archiveIssuedDocument} from '#services/documents'
 import type {Day} from '#thai'
 import {field} from '#web'
-import {actDayWithin, counterLetterNumberField, longTextField} from '../counter/step.ts'
+import {boundedActionDateField, counterLetterNumberField, longTextField} from '../counter/step.ts'
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -12,7 +12,7 @@ import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {type DisputeCase, disputeSubject, nextDisputeStep, owesReferralAfterClosing} from './consumer.ts'
 import {canHoldMediation, earliestNextStepDate} from './mediation.steps.ts'
-import {defineDisputeStep, nextStepAtCentre, requireDispute} from './sheet.steps.ts'
+import {defineDisputeStep, findCentreNextDisputeStep, requireDispute} from './sheet.steps.ts'
 
 export const disputeEndNotes = {
   agreement: 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว',
@@ -33,7 +33,7 @@ const isAgreed = ({matter, dispute}: DisputeCase) =>
   matter.state === 'checked' && !!dispute?.settledOn && !dispute.unsettledKnownOn
 
 function isUnderNegotiation(it: DisputeCase): boolean {
-  const step = nextStepAtCentre(it)
+  const step = findCentreNextDisputeStep(it)
   return step !== null && step !== 'sheet' && step !== 'referral' && step !== 'outcome'
 }
 
@@ -43,11 +43,11 @@ function isUnderNegotiation(it: DisputeCase): boolean {
  */
 export const agreementStep = defineDisputeStep({
   offered(it) {
-    if (nextStepAtCentre(it) === 'agreement') return 'next'
-    return (isAgreed(it) || (isUnderNegotiation(it) && nextStepAtCentre(it) !== 'record')) && 'also'
+    if (findCentreNextDisputeStep(it) === 'agreement') return 'next'
+    return (isAgreed(it) || (isUnderNegotiation(it) && findCentreNextDisputeStep(it) !== 'record')) && 'also'
   },
   fields: (it) => ({
-    settledOn: actDayWithin(earliestNextStepDate(it), it.today),
+    settledOn: boundedActionDateField(earliestNextStepDate(it), it.today),
     terms: field.textarea(8000, {rows: 6, help: true}),
   }),
   values: ({dispute}) => dispute,
@@ -64,14 +64,14 @@ export const agreementStep = defineDisputeStep({
 const unsettledReasons = ({dispute}: DisputeCase) =>
   dispute?.settledOn ? ['broken'] : ['failed', 'unwilling', 'unreached', 'expired']
 
-export const unsettledStep = defineDisputeStep({
+export const disputeNotSettledStep = defineDisputeStep({
   offered(it) {
-    if (nextStepAtCentre(it) === 'invitation' && !canHoldMediation(it)) return 'next'
+    if (findCentreNextDisputeStep(it) === 'invitation' && !canHoldMediation(it)) return 'next'
     return (isUnderNegotiation(it) || isAgreed(it)) && 'also'
   },
   fields: (it) => ({
     unsettledWhy: field.radios(unsettledReasons(it), 'consumer.unsettledWhy'),
-    unsettledKnownOn: actDayWithin(it.dispute?.settledOn ?? earliestNextStepDate(it), it.today),
+    unsettledKnownOn: boundedActionDateField(it.dispute?.settledOn ?? earliestNextStepDate(it), it.today),
   }),
   values: ({today}) => ({unsettledKnownOn: today}),
   async take(tx, _deps, it, input) {
@@ -82,13 +82,15 @@ export const unsettledStep = defineDisputeStep({
 })
 
 const pendingStep = (it: DisputeCase) =>
-  it.matter.state === 'closed' ? owesReferralAfterClosing(it.matter) && nextDisputeStep(it) : nextStepAtCentre(it)
+  it.matter.state === 'closed'
+    ? owesReferralAfterClosing(it.matter) && nextDisputeStep(it)
+    : findCentreNextDisputeStep(it)
 
 export const referralStep = defineDisputeStep({
   offered: (it) => (pendingStep(it) === 'referral' ? 'next' : pendingStep(it) === 'outcome' && 'also'),
   fields: ({dispute, today}) => ({
     opinion: longTextField({help: true}),
-    referredOn: actDayWithin(dispute?.unsettledKnownOn ?? null, today),
+    referredOn: boundedActionDateField(dispute?.unsettledKnownOn ?? null, today),
     letter: counterLetterNumberField,
   }),
   values: ({dispute, today}) => ({
@@ -106,7 +108,7 @@ export const referralStep = defineDisputeStep({
 export const outcomeStep = defineDisputeStep({
   offered: (it) => pendingStep(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
   fields: ({dispute, today}) => ({
-    decidedOn: actDayWithin(dispute?.referredOn ?? null, today),
+    decidedOn: boundedActionDateField(dispute?.referredOn ?? null, today),
     decision: longTextField({}),
   }),
   values: ({today}) => ({decidedOn: today}),

@@ -4,18 +4,18 @@ import {orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {readClockTime} from '#thai'
 import {field} from '#web'
-import {problemAt, requiredText} from '#web/fields'
+import {buildFieldError, requiredText} from '#web/fields'
 import {
-  actDayWithin,
+  boundedActionDateField,
+  boundedPlannedDateField,
   counterLetterNumberField,
   longTextField,
-  optionalActDayWithin,
-  plannedDayWithin,
+  optionalBoundedActionDateField,
 } from '../counter/step.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, findMediationByRound, mediations} from './consumer.store.ts'
 import {type DisputeCase, maxMediationMeetings, mediationEndsOn} from './consumer.ts'
-import {defineDisputeStep, nextStepAtCentre, requireDispute} from './sheet.steps.ts'
+import {defineDisputeStep, findCentreNextDisputeStep, requireDispute} from './sheet.steps.ts'
 
 const findPlannedMeeting = ({meetings}: DisputeCase) => meetings.find(({heldOn}) => heldOn === null)
 const meetingsHeld = ({meetings}: DisputeCase) => meetings.filter(({heldOn}) => heldOn !== null)
@@ -29,7 +29,7 @@ export const earliestNextStepDate = (it: DisputeCase) => meetingsHeld(it).at(-1)
 export const canHoldMediation = (it: DisputeCase): boolean =>
   meetingsHeld(it).length < maxMediationMeetings(it) && it.today <= (mediationEndsOn(it) ?? it.today)
 
-export const clockTime = requiredText(20)
+export const timeOfDaySchema = requiredText(20)
   .transform((typed) => readClockTime(typed) ?? '')
   .refine((time) => time !== '', 'consumer.problem.time')
 
@@ -39,18 +39,18 @@ export const clockTime = requiredText(20)
  */
 export const mediationInvitationStep = defineDisputeStep({
   offered(it) {
-    const due = meetingsHeld(it).length < maxMediationMeetings(it) && nextStepAtCentre(it)
+    const due = meetingsHeld(it).length < maxMediationMeetings(it) && findCentreNextDisputeStep(it)
     // The step stays available after the mediation deadline, so that staff can still record a meeting that took place
     // before the deadline.
     if (due === 'invitation') return canHoldMediation(it) ? 'next' : 'also'
     return (due === 'evidence' || due === 'evidence-came' || due === 'record' || due === 'agreement') && 'also'
   },
   fields: (it) => ({
-    plannedOn: plannedDayWithin(earliestNextStepDate(it), mediationEndsOn(it)),
-    beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
+    plannedOn: boundedPlannedDateField(earliestNextStepDate(it), mediationEndsOn(it)),
+    beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, timeOfDaySchema),
     venue: field.text(240),
     letter: counterLetterNumberField,
-    invitedOn: optionalActDayWithin(earliestNextStepDate(it), it.today),
+    invitedOn: optionalBoundedActionDateField(earliestNextStepDate(it), it.today),
   }),
   values(it) {
     const {beginsAt, venue} = it.meetings.at(-1) ?? {}
@@ -58,7 +58,7 @@ export const mediationInvitationStep = defineDisputeStep({
   },
   check: ({invitedOn, plannedOn}) =>
     invitedOn && plannedOn && invitedOn > plannedOn
-      ? [problemAt('invitedOn', 'counter.notAfter', {day: plannedOn})]
+      ? [buildFieldError('invitedOn', 'counter.notAfter', {day: plannedOn})]
       : [],
   async take(tx, deps, it, input) {
     const dispute = requireDispute(it)
@@ -79,16 +79,17 @@ const allowedResults = (it: DisputeCase) =>
     : (['agreed', 'failed'] as const)
 
 export const mediationRecordStep = defineDisputeStep({
-  offered: (it) => nextStepAtCentre(it) === 'record' && 'next',
+  offered: (it) => findCentreNextDisputeStep(it) === 'record' && 'next',
   fields: (it) => ({
-    heldOn: actDayWithin(earliestNextStepDate(it), it.today),
+    heldOn: boundedActionDateField(earliestNextStepDate(it), it.today),
     present: longTextField({help: true}),
     offer: longTextField({optional: true, help: true}),
     mayRecord: field.checkbox(),
     result: field.radios(allowedResults(it), 'consumer.result'),
   }),
   suggest: (it) => ({heldOn: findPlannedMeeting(it)?.plannedOn}),
-  check: ({offer, mayRecord}) => (offer && !mayRecord ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : []),
+  check: ({offer, mayRecord}) =>
+    offer && !mayRecord ? [buildFieldError('mayRecord', 'consumer.problem.mayRecord')] : [],
   async take(tx, deps, it, {mayRecord: _, ...input}) {
     const dispute = requireDispute(it)
     const meeting = orNotFound(findPlannedMeeting(it))

@@ -1,20 +1,20 @@
 // Finds the form on which a user can fix an unmet compliance rule about a consumer dispute.
 
 import {can} from '#core'
-import type {ResolvingFormContext, RuleSubject} from '#core/rules'
+import type {FormToFixBreachContext, RuleSubject} from '#core/rules'
 import {counterRules} from '../counter/law.ts'
 import {isMatterOpen, matterPath, matterSubject} from '../matter/matter.ts'
 import {triagePath} from '../triage/triage.ts'
-import {disputeProgress} from './consumer.store.ts'
+import {loadDisputeProgress} from './consumer.store.ts'
 import {disputePath, listMissingNotices, owesReferralAfterClosing} from './consumer.ts'
 
-type Progress = NonNullable<Awaited<ReturnType<typeof disputeProgress>>>
+type Progress = NonNullable<Awaited<ReturnType<typeof loadDisputeProgress>>>
 
 /**
  * Returns the name of the form on which a user can fix a breach of a compliance rule. Returns null if the centre cannot
  * work on the dispute now, for example while the matter is referred to an agency.
  */
-function findFormName(matter: Progress, {ruleId, isPast}: ResolvingFormContext): string | null {
+function findFormName(matter: Progress, {ruleId, isPast}: FormToFixBreachContext): string | null {
   if (isPast) return 'correction'
   if (ruleId === counterRules.notices)
     return isMatterOpen(matter) && listMissingNotices(matter).length > 0 ? 'sheet' : 'correction'
@@ -25,8 +25,8 @@ function findFormName(matter: Progress, {ruleId, isPast}: ResolvingFormContext):
   return matter.lastResult === 'agreed' ? 'agreement' : 'unsettled'
 }
 
-export const disputeResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
-  const matter = await disputeProgress(context.deps.db, id)
+export const findFormToFixDisputeBreach: RuleSubject['mend'] = async (id, _fact, context) => {
+  const matter = await loadDisputeProgress(context.deps.db, id)
   const name = matter && findFormName(matter, context)
   if (!matter || (!name && !isMatterOpen(matter))) return null
   if (!name && matter.state === 'sent') return {waitsFor: 'agency'}

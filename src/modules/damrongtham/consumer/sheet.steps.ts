@@ -7,12 +7,12 @@ import {arabicDigits, isNationalId} from '#thai'
 import {field} from '#web'
 import {checkboxFlag, optionalText} from '#web/fields'
 import {
-  actDayWithin,
+  boundedActionDateField,
   counterLetterNumberField,
   createStepDefiner,
   longTextField,
-  optionalActDayWithin,
-  optionalDayWithin,
+  optionalBoundedActionDateField,
+  optionalBoundedDateField,
 } from '../counter/step.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
@@ -34,7 +34,7 @@ export function requireDispute({dispute}: DisputeCase) {
 }
 
 /** Returns the dispute's next step if the centre is handling the matter, and otherwise null. */
-export const nextStepAtCentre = (it: DisputeCase) => (it.matter.state === 'ours' ? nextDisputeStep(it) : null)
+export const findCentreNextDisputeStep = (it: DisputeCase) => (it.matter.state === 'ours' ? nextDisputeStep(it) : null)
 
 const hasName = ({matter}: DisputeCase) => matter.petitionerKind !== 'secret' && matter.petitionerKind !== 'unnamed'
 
@@ -54,7 +54,7 @@ export const complaintSheetStep = defineDisputeStep({
     firmTaxNumber: field.custom({kind: 'text', optional: true, max: 40, width: 'medium'}, taxNumber),
     firmAddress: field.textarea(500, {optional: true, rows: 2}),
     goods: field.text(240),
-    boughtOn: optionalDayWithin(null, it.today),
+    boughtOn: optionalBoundedDateField(null, it.today),
     price: field.money({zero: true}, {optional: true}),
     paidBy: field.text(60, {optional: true, suggestions: ['เงินสด', 'โอนเงิน', 'บัตรเครดิต', 'ผ่อนชำระ', 'เก็บเงินปลายทาง']}),
     damage: longTextField({help: true}),
@@ -71,7 +71,7 @@ export const complaintSheetStep = defineDisputeStep({
           help: t(`consumer.notice.${value}`),
         })),
     }),
-    noticesToldOn: optionalActDayWithin(it.matter.receivedOn, it.today, {help: true}),
+    noticesToldOn: optionalBoundedActionDateField(it.matter.receivedOn, it.today, {help: true}),
     mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(checkboxFlag().transform(() => false)),
   }),
   values: ({dispute}) => dispute && {...dispute, notices: readJson(dispute.notices), mayName: dispute.mayName || null},
@@ -98,12 +98,12 @@ export const complaintSheetStep = defineDisputeStep({
 
 export const evidenceRequestStep = defineDisputeStep({
   offered(it) {
-    const step = nextStepAtCentre(it)
+    const step = findCentreNextDisputeStep(it)
     return step === 'evidence' ? 'next' : (step === 'evidence-came' || step === 'invitation') && 'also'
   },
   fields: ({matter, today}) => ({
     evidenceWanted: longTextField({help: true}),
-    evidenceAskedOn: actDayWithin(matter.receivedOn, today),
+    evidenceAskedOn: boundedActionDateField(matter.receivedOn, today),
     letter: counterLetterNumberField,
   }),
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: today}),
@@ -119,7 +119,7 @@ export const evidenceRequestStep = defineDisputeStep({
 })
 
 export const evidenceReceivedStep = defineDisputeStep({
-  offered: (it) => nextStepAtCentre(it) === 'evidence-came' && 'next',
+  offered: (it) => findCentreNextDisputeStep(it) === 'evidence-came' && 'next',
   fields: () => ({evidence: longTextField({help: true})}),
   values: ({dispute}) => ({evidence: [dispute?.evidence, dispute?.evidenceWanted].filter(Boolean).join('\n')}),
   async take(tx, _deps, it, input) {

@@ -27,7 +27,7 @@ export const loadCounterDeadlines = (deps: Deps, db: Reader): Promise<CounterDea
 export type DueAction = {what: string; dueOn: Day | null}
 
 /** Builds the model of the `callout` partial that lists pending deadlines, or null if no action has a due date. */
-export function dueCallout(dues: readonly DueAction[], today: Day, t: Translate) {
+export function buildPendingDeadlinesCallout(dues: readonly DueAction[], today: Day, t: Translate) {
   const dated = dues.flatMap(({what, dueOn}) => (dueOn ? [{what: t(what), day: dueOn}] : []))
   if (dated.length === 0) return null
   const items = dated.map((due) => ({text: t(due.day < today ? 'counter.wasDue' : 'counter.due', due), href: null}))

@@ -1,8 +1,14 @@
 // The template shared by the letters and records of consumer disputes and permit applications. Official documents are
 // always in Thai.
 import type {Deps, Reader} from '#core'
-import {type DocumentBlock, headingBlock, letterSignature, loadOfficeNames, textBlock} from '#services/approvals'
-import {applyWording, shippedBody, toDocumentView, type Wording} from '#services/documents'
+import {
+  type DocumentBlock,
+  headingBlock,
+  loadLetterSignatureBlock,
+  loadOfficeNames,
+  textBlock,
+} from '#services/approvals'
+import {applyWording, buildBodyFromStandardWording, toDocumentView, type Wording} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {buildMatterSignature} from '../link/signer.ts'
 
@@ -39,7 +45,7 @@ export type CounterDocumentPart = {
 type DocumentContext = {unitId: string; reference: string; back: string; matterId?: string; secret?: true}
 
 const signatureOf = (deps: Deps, db: Reader, {unitId, matterId}: DocumentContext, day: Day) =>
-  matterId ? buildMatterSignature(deps, db, matterId, {unitId, day}) : letterSignature(deps, db, {unitId, day})
+  matterId ? buildMatterSignature(deps, db, matterId, {unitId, day}) : loadLetterSignatureBlock(deps, db, {unitId, day})
 
 /** Builds the print model of a document. Each of its parts starts on a new page. */
 export async function buildCounterDocument(
@@ -103,7 +109,7 @@ export async function buildCounterLetters(
   const [first, second] = heads
   const divider = headingBlock(secondLetter)
   const required = {...letters.required, ...(second && {ขึ้นหนังสือฉบับที่สอง: [divider]})}
-  const {document: body, wording} = shippedBody({...letters, required, unitId: place.unitId})
+  const {document: body, wording} = buildBodyFromStandardWording({...letters, required, unitId: place.unitId})
   const page = {title: first.title, crumbs: [], back: place.back, document: toDocumentView(body)}
   const shipped = {model: page, wording, named: []}
   const {document} = (place.on ? shipped : await applyWording(db, place.name, place.subjectId, shipped)).model

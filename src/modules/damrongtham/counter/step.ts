@@ -3,7 +3,7 @@
 import {z} from 'zod'
 import type {Deps, Translate, Tx} from '#core'
 import {conflict, notFound, type Problem} from '#lib'
-import {duplicateNumberQuestions} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions} from '#services/documents'
 import type {Day} from '#thai'
 import {
   type Consequence,
@@ -16,8 +16,8 @@ import {
   type RequestState,
   type Submission,
 } from '#web'
-import {optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
-import {dayConsequence} from '../matter/consequences.ts'
+import {buildFieldError, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
+import {buildDatePreviewRow} from '../matter/consequences.ts'
 import type {DueAction} from './law.ts'
 
 type Step<Case, F extends Fields = Fields> = {
@@ -95,7 +95,7 @@ type Loaded<Case> = {id: string; name: string; step: Step<Case>; it: Case}
 type Take = (tx: Tx, deps: Deps, id: string, name: string, body: RequestState['body']) => Promise<void>
 
 const withoutValidation = (fields: Fields): Fields =>
-  Object.fromEntries(Object.entries(fields).map(([name, each]) => [name, field.parsedBy(each, z.unknown())]))
+  Object.fromEntries(Object.entries(fields).map(([name, each]) => [name, field.withSchema(each, z.unknown())]))
 
 /** Builds the form options for the step that the URL names. Its messages are under `<keyPrefix>.step.<name>`. */
 export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
@@ -116,7 +116,7 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
     questions({step, it}: Loaded<Case>, {letter}: Input<Fields>) {
       const isNew =
         typeof letter === 'string' && step.offered(it) && letter !== Reflect.get(step.values?.(it) ?? {}, 'letter')
-      return isNew ? duplicateNumberQuestions(deps.db, letter, deps.clock.today()) : []
+      return isNew ? listDuplicateRegistryNumberQuestions(deps.db, letter, deps.clock.today()) : []
     },
     run(tx: Tx, {id, name, step, it}: Loaded<Case>, _: unknown, {ctx}: Submission) {
       requireOffered(step, it)
@@ -127,8 +127,8 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
 }
 
 const dateRangeRefinement = (from: Day | null, to: Day | null) => (day: Day | null, context: z.RefinementCtx) => {
-  const early = day && from && day < from && problemAt('', 'counter.notBefore', {day: from})
-  const wrong = early || (day && to && day > to && problemAt('', 'counter.notAfter', {day: to}))
+  const early = day && from && day < from && buildFieldError('', 'counter.notBefore', {day: from})
+  const wrong = early || (day && to && day > to && buildFieldError('', 'counter.notAfter', {day: to}))
   if (wrong) context.addIssue({code: 'custom', message: wrong.message.key, params: wrong.message.values})
 }
 
@@ -136,19 +136,19 @@ const dateRangeRefinement = (from: Day | null, to: Day | null) => (day: Day | nu
  * Builds a form field for the date on which an action took place. The date must lie between `from` and `to`; a null
  * bound means no limit.
  */
-export const actDayWithin = (from: Day | null, to: Day | null) =>
-  field.parsedBy(field.actDay(), thaiDate().superRefine(dateRangeRefinement(from, to)))
+export const boundedActionDateField = (from: Day | null, to: Day | null) =>
+  field.withSchema(field.actDay(), thaiDate().superRefine(dateRangeRefinement(from, to)))
 
-export const optionalActDayWithin = (from: Day | null, to: Day | null, extras: {help?: true} = {}) =>
-  field.parsedBy(
+export const optionalBoundedActionDateField = (from: Day | null, to: Day | null, extras: {help?: true} = {}) =>
+  field.withSchema(
     field.actDay({...extras, optional: true}),
     optionalThaiDate().superRefine(dateRangeRefinement(from, to)),
   )
 
-export const plannedDayWithin = (from: Day | null, to: Day | null) =>
-  field.parsedBy(field.date(), thaiDate().superRefine(dateRangeRefinement(from, to)))
-export const optionalDayWithin = (from: Day | null, to: Day | null) =>
-  field.parsedBy(field.date({optional: true}), optionalThaiDate().superRefine(dateRangeRefinement(from, to)))
+export const boundedPlannedDateField = (from: Day | null, to: Day | null) =>
+  field.withSchema(field.date(), thaiDate().superRefine(dateRangeRefinement(from, to)))
+export const optionalBoundedDateField = (from: Day | null, to: Day | null) =>
+  field.withSchema(field.date({optional: true}), optionalThaiDate().superRefine(dateRangeRefinement(from, to)))
 
 /** The field for the number that the office's registry gave a letter. */
 export const counterLetterNumberField = field.text(120, {
@@ -175,7 +175,7 @@ export const stepWithdrawalFields = {
 }
 export type StepWithdrawal = Input<typeof stepWithdrawalFields>
 
-export const takenStepWidget = (steps: readonly TakenStep[], t: Translate) => ({
+export const buildCompletedStepOptions = (steps: readonly TakenStep[], t: Translate) => ({
   step: {options: steps.map((step) => ({value: keyOf(step), label: labelOf(step, t)}))},
 })
 
@@ -189,14 +189,14 @@ export function stepAndLaterSteps<T extends TakenStep>(steps: readonly T[], key:
   return steps.slice(at)
 }
 
-export const stepConsequences = (
+export const describeStepWithdrawalEffects = (
   steps: readonly TakenStep[],
   dues: readonly DueAction[],
   t: Translate,
 ): Consequence[] => [
   ...steps.map((step) => ({label: labelOf(step, t), value: t('centreCorrection.recorded')})),
   ...dues.map(({what, dueOn}) => ({
-    ...dayConsequence(what, dueOn, t),
+    ...buildDatePreviewRow(what, dueOn, t),
     label: t('centreCorrection.due', {what: t(what)}),
   })),
 ]
@@ -216,7 +216,7 @@ export function validateDateOrder(chain: readonly (Dated | [field: string, day: 
     const [name, day] = each
     const before = days.slice(0, at).findLast((other) => other && other > day)
     const after = days.slice(at + 1).find((other) => other && other < day)
-    if (after) return problemAt(name, 'counter.notAfter', {day: after})
-    return before ? problemAt(name, 'counter.notBefore', {day: before}) : []
+    if (after) return buildFieldError(name, 'counter.notAfter', {day: after})
+    return before ? buildFieldError(name, 'counter.notBefore', {day: before}) : []
   })
 }

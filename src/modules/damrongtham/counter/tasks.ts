@@ -5,7 +5,7 @@ import type {Task} from '#services/tasks'
 import {listActiveDisputes} from '../consumer/consumer.store.ts'
 import {listDisputeDeadlines} from '../consumer/consumer.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
-import {readPermitRecordsStart} from '../permission/explanations.ts'
+import {readPermitRecordsStartDate} from '../permission/explanations.ts'
 import {listOpenPermitRequests} from '../permission/permission.store.ts'
 import {listPermitDeadlines, permitRequestPath} from '../permission/permission.ts'
 import {type DueAction, loadCounterDeadlines, pickSoonestTasks} from './law.ts'
@@ -18,7 +18,7 @@ export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[
     listOpenPermitRequests(db, ability),
     loadCounterDeadlines(deps, db),
   ])
-  const recordsBeginOn = await readPermitRecordsStart(
+  const recordsBeginOn = await readPermitRecordsStartDate(
     deps,
     db,
     requests.map(({request}) => request),

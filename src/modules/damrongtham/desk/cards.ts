@@ -1,17 +1,17 @@
 import {canSome, type Module, type Reader} from '#core'
-import {buildOverviewCard, cardIfUnrecorded} from '#services/briefing'
+import {buildNoDataCardIfModuleUnused, buildOverviewCard} from '#services/briefing'
 import {formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildBarChart} from '#web/charts'
-import {countOverdueLinksByAgency} from '../link/link.store.ts'
-import {linkSubject, linksPath} from '../link/link.ts'
+import {countOverdueReferralsByAgency} from '../link/link.store.ts'
+import {referralSubject, serviceLinksPath} from '../link/link.ts'
 import {matterListPath} from '../list/list.ts'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
 import {centreRecordSource} from '../records-begin.store.ts'
 import {openMatterCountsQuery} from './desk.store.ts'
 
 const maxAgencies = 5
-const latePath = `${linksPath}?show=overdue`
+const latePath = `${serviceLinksPath}?show=overdue`
 
 export const centreOverviewCards: NonNullable<Module['overview']> = async ({db}, reader) => {
   if (!canSome(reader.ability, 'know', matterSubject)) return []
@@ -22,9 +22,12 @@ export const centreOverviewCards: NonNullable<Module['overview']> = async ({db},
 export async function centreCards(db: Reader, counts: {state: string; count: number}[], reader: PageReader) {
   const {ability, today, t} = reader
   const heading = {id: 'matters', title: t('overview.matters.title'), href: matterListPath({state: 'open'})}
-  const unrecorded = counts.length === 0 && (await cardIfUnrecorded(db, centreRecordSource, heading, reader))
+  const unrecorded =
+    counts.length === 0 && (await buildNoDataCardIfModuleUnused(db, centreRecordSource, heading, reader))
   if (unrecorded) return [unrecorded]
-  const overdue = canSome(ability, 'read', linkSubject) ? await countOverdueLinksByAgency(db, ability, today) : []
+  const overdue = canSome(ability, 'read', referralSubject)
+    ? await countOverdueReferralsByAgency(db, ability, today)
+    : []
   const agencies = overdue.map(({agency, late}) => ({label: agency, count: Number(late), late: Number(late)}))
   const late = total(agencies)
   const states = openMatterStates.map((state) => ({

@@ -25,7 +25,7 @@ export const matterForms = (router: Routes, deps: Deps, messages: string) =>
 export const titleAndButton = (key: string, t: Translate) => ({title: t(key), verb: t(key)})
 
 /** Returns page options that put the matter's title before the form's lead text. */
-export const leadWithMatterTitle = (key: string) => (matter: MatterTable, t: Translate) => ({
+export const prefixIntroWithMatterTitle = (key: string) => (matter: MatterTable, t: Translate) => ({
   lead: `${matter.title} · ${t(`${key}.lead`)}`,
 })
 

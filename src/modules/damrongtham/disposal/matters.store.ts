@@ -5,11 +5,11 @@ import {randomBytes} from 'node:crypto'
 import {type Reader, type Tx, visible} from '#core'
 import {pluckIds} from '#lib'
 import {deleteResultFollowUps} from '#modules/compliance'
-import {type Disposable, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, extractRowTexts, wipeServiceData} from '#services/disposal'
 import {listMatterBars} from '../concern/concern.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {visitSubject} from '../field/visit.ts'
-import {linkEnclosureSubject, linkEntrySubject, linkSubject} from '../link/link.ts'
+import {referralEnclosureSubject, referralEntrySubject, referralSubject} from '../link/link.ts'
 import {parseMatterNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNoteSubject, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
@@ -100,9 +100,9 @@ async function destroyMatter(tx: Tx, id: string): Promise<void> {
     [petitionerSubject]: ids,
     [matterNoteSubject]: pluckIds(rows.notes),
     [visitSubject]: pluckIds(rows.visits),
-    [linkSubject]: pluckIds(rows.links),
-    [linkEnclosureSubject]: pluckIds(rows.links),
-    [linkEntrySubject]: pluckIds(rows.entries),
+    [referralSubject]: pluckIds(rows.links),
+    [referralEnclosureSubject]: pluckIds(rows.links),
+    [referralEntrySubject]: pluckIds(rows.entries),
     [disputeSubject]: ids,
     // Notifications and mediations have archived documents under their own IDs.
     Telling: [...new Set([...pluckIds(rows.tellings), ...(await handedOverLetterIds(db, ids))])],
@@ -136,7 +136,7 @@ export async function destroyHandedOverMatters(tx: Tx, docketIds: string[]): Pro
   await tx.flush()
 }
 
-export const disposableMatters: Disposable = {
+export const disposableMatters: DisposableRecordType = {
   subject: matterSubject,
   async ended(db, ability, until, id) {
     const rows = await db

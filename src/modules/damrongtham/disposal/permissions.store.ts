@@ -2,7 +2,7 @@
 
 import type {Ability, Reader} from '#core'
 import {deleteResultFollowUps} from '#modules/compliance'
-import {type Disposable, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
 import {parseMatterNumber} from '../list/list.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {thai} from '../notification/notification.ts'
@@ -12,7 +12,7 @@ import {permitRequestSubject} from '../permission/permission.ts'
 const selectUndestroyedRequests = (db: Reader, ability: Ability) =>
   permitRequests.all(db, ability).where('destroyedOn', 'is', null)
 
-export const disposablePermitRequests: Disposable = {
+export const disposablePermitRequests: DisposableRecordType = {
   subject: permitRequestSubject,
   async ended(db, ability, until, id) {
     const rows = await selectUndestroyedRequests(db, ability)

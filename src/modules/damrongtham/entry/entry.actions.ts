@@ -3,15 +3,15 @@ import {conflict, invalid, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {validateUploads} from '#services/files'
 import {noteLateEntry} from '#services/from-paper'
-import {isReceiptCode, newReceiptCode, receiptHash} from '#services/portal'
+import {hashReceiptCode, isReceiptCode, newReceiptCode} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {addYears, cleanText, type Day, fiscalYearOf, thaiWordSegmenter} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
 import {parseConcernAnswer} from '../concern/concern.form.ts'
 import {listMatterBars} from '../concern/concern.store.ts'
-import {listLinksByOrigin} from '../link/link.store.ts'
-import {syncLinksWithReceipt} from '../link/sync.ts'
+import {listReferralsByOrigin} from '../link/link.store.ts'
+import {syncReferralsWithReceipt} from '../link/sync.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
 import {addMatterNote, buildMatterSearchText, createMatter} from '../matter/matter.actions.ts'
@@ -30,7 +30,7 @@ const maxYearsBack = 10
 
 function validateReceiptDate(day: string | null | undefined, today: string): Problem[] {
   if (!day || (day <= today && day >= addYears(today, -maxYearsBack))) return []
-  return [problemAt('receivedOn', `desk.problem.${day > today ? 'future' : 'longAgo'}`, {years: maxYearsBack})]
+  return [buildFieldError('receivedOn', `desk.problem.${day > today ? 'future' : 'longAgo'}`, {years: maxYearsBack})]
 }
 
 /**
@@ -42,7 +42,7 @@ async function resolveEarlierMatter(db: Reader, ability: Ability, {about}: Parti
   const number = parseMatterNumber(about)
   const [found] = number ? await listMattersByNumber(db, ability, [number]) : []
   const wrong = !found ? 'noSuchNumber' : ownId !== undefined && found.id >= ownId ? 'notEarlier' : null
-  const problems = wrong ? [problemAt('about', `desk.problem.${wrong}`, {number: about})] : []
+  const problems = wrong ? [buildFieldError('about', `desk.problem.${wrong}`, {number: about})] : []
   return {aboutId: found?.id ?? null, problems}
 }
 
@@ -76,14 +76,15 @@ export async function validateNewMatter(
   const {aboutId, problems: wrongAbout} = await resolveEarlierMatter(db, ability, input)
   const concern = await parseConcernAnswer({db, provinceId: unitId, day: today}, input)
   const {code, files = []} = input
-  const isWrongCode = code && (!isReceiptCode(code) || (await findMatterIdByReceiptHash(db, receiptHash(keys, code))))
+  const isWrongCode =
+    code && (!isReceiptCode(code) || (await findMatterIdByReceiptHash(db, hashReceiptCode(keys, code))))
   const problems = [
     ...validatePetitioner(input),
     ...validateReceiptDate(input.receivedOn, today),
     ...wrongAbout,
     ...concern.problems,
     ...(await validateUploads(files, await readSetting(db, 'files.megabytes', today))),
-    ...(isWrongCode ? [problemAt('', 'desk.problem.code')] : []),
+    ...(isWrongCode ? [buildFieldError('', 'desk.problem.code')] : []),
   ]
   return {aboutId, concerns: concern.bars, problems}
 }
@@ -108,7 +109,7 @@ export async function enterMatter(
   if (existing)
     return {
       matter: existing,
-      code: (await findMatterIdByReceiptHash(db, receiptHash(keys, code))) === existing.id ? code : null,
+      code: (await findMatterIdByReceiptHash(db, hashReceiptCode(keys, code))) === existing.id ? code : null,
     }
 
   const {aboutId, concerns, problems} = await validateNewMatter(tx, {keys}, unitId, input)
@@ -135,11 +136,11 @@ async function validateChangedReceiptDate(
   {id, toldOn, closedOn}: MatterTable,
   day: string | null | undefined,
 ) {
-  if (day === null) return [problemAt('receivedOn', 'form.required')]
+  if (day === null) return [buildFieldError('receivedOn', 'form.required')]
   if (day === undefined) return []
-  const sentOn = (await listLinksByOrigin(db, id)).map((link) => link.sentOn)
+  const sentOn = (await listReferralsByOrigin(db, id)).map((link) => link.sentOn)
   return [toldOn, closedOn, ...sentOn].some((done) => done && done < day)
-    ? [problemAt('receivedOn', 'desk.problem.afterDone')]
+    ? [buildFieldError('receivedOn', 'desk.problem.afterDone')]
     : []
 }
 
@@ -161,8 +162,8 @@ async function resolveCorrectedNumber(
   const problems: Problem[] = []
   if (!hasChangedFields(matter, numbering)) return {numbering, problems}
   if (await isMatterNumberTaken(db, {unitId, ...numbering}))
-    problems.push(problemAt('newNumber', 'centreCorrection.problem.numberTaken'))
-  if (reason === null) problems.push(problemAt('reason', 'centreCorrection.problem.renumbered'))
+    problems.push(buildFieldError('newNumber', 'centreCorrection.problem.numberTaken'))
+  if (reason === null) problems.push(buildFieldError('reason', 'centreCorrection.problem.renumbered'))
   return {numbering, problems}
 }
 
@@ -213,7 +214,7 @@ export async function correctMatter(
     reason ? {reason} : {},
   )
   await backdateMatterClassification(tx, id)
-  await syncLinksWithReceipt(tx, matter, receivedOn, hasChangedFields(matter, numbering))
+  await syncReferralsWithReceipt(tx, matter, receivedOn, hasChangedFields(matter, numbering))
   await barMentionedPeople(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
   if (aboutId && aboutId !== matter.aboutId) await addMatterBars(tx, matter, await listMatterBars(tx.db, aboutId))
   if (changes.what !== matter.what)

@@ -2,14 +2,14 @@ import {z} from 'zod'
 import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {receiptHash} from '#services/portal'
+import {hashReceiptCode} from '#services/portal'
 import {type Ctx, callerWithSubmission, field, formGroup, parseQueryParams, type Routes} from '#web'
-import {concernChoices} from '../concern/concern.form.ts'
+import {loadAgencyHeadField} from '../concern/concern.form.ts'
 import {hasUnparsedField, matterForms, matterSubpath, titleAndButton} from '../desk/matter-form.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
 import {findSimilarMatters, searchMattersByPetitioner} from '../list/similar.ts'
 import {loadCentreLists} from '../lists.ts'
-import {matterConsequences} from '../matter/consequences.ts'
+import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {matters} from '../matter/matter.store.ts'
 import {deskPath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -41,7 +41,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     path: newMatterPath,
     fields: newMatterFields,
     async adapt(unitId, ctx) {
-      const listed = {...buildOfficeListFields(await choices()), ...(await concernChoices(deps, unitId))}
+      const listed = {...buildOfficeListFields(await choices()), ...(await loadAgencyHeadField(deps, unitId))}
       const {submission} = callerWithSubmission(ctx)
       if (!submission || !(await findMatterBySubmission(db, submission))) return listed
       // This submission is already registered, so accept its values even if they have since been removed from the
@@ -112,7 +112,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     postTo: matterSubpath(':id', 'receipt'),
     fields: {code: field.hidden(z.unknown().transform(String))},
     async handle({id}, {code}) {
-      if ((await findMatterIdByReceiptHash(db, receiptHash(deps.keys, code))) !== id) throw notFound()
+      if ((await findMatterIdByReceiptHash(db, hashReceiptCode(deps.keys, code))) !== id) throw notFound()
       return code
     },
     respond: (code, matter, ctx) => showMatterReceipt(ctx, deps, matter, code),
@@ -131,7 +131,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => titleAndButton('desk.correction.title', t),
     check: async (input, matter, ctx) =>
       hasUnparsedField(input) ? (await validateMatterCorrection(reading(ctx), matter, input)).problems : [],
-    follows: (reader, {id}, t) => matterConsequences(deps, reader, id, t),
+    follows: (reader, {id}, t) => describeMatterCorrectionEffects(deps, reader, id, t),
     run: (tx, matter, input, {version}) => correctMatter(tx, deps, matter, input, version),
     flash: 'desk.said.corrected',
   })

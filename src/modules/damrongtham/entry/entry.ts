@@ -2,7 +2,7 @@
 
 import type {Problem} from '#lib'
 import {addDays, bangkokDay, type Day, daysBetween} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {mattersPath, type PetitionerKind, type ReplyChannel} from '../matter/matter.ts'
 import type {PetitionerIdentity} from '../matter/petitioner.ts'
@@ -48,7 +48,8 @@ type Petitioner = PetitionerIdentity & {
 
 /** Checks the petitioner's details for contradictions. A field that failed to parse is undefined. */
 export function validatePetitioner({petitionerKind, replyWay, mayShare, ...is}: Partial<Petitioner>): Problem[] {
-  const when = (wrong: unknown, field: string, key: string) => (wrong ? [problemAt(field, `desk.problem.${key}`)] : [])
+  const when = (wrong: unknown, field: string, key: string) =>
+    wrong ? [buildFieldError(field, `desk.problem.${key}`)] : []
   return [
     ...when(petitionerKind === 'unnamed' && is.name, 'petitionerKind', 'named'),
     ...when(petitionerKind === 'secret' && mayShare, 'mayShare', 'secret'),

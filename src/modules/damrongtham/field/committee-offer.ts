@@ -24,7 +24,7 @@ declare module '#core' {
   }
 }
 
-export const matterOfferKind: AgendaProposalKind = {
+export const matterAgendaProposalKind: AgendaProposalKind = {
   label: 'matter.many',
   may: (ability) => canSome(ability, 'edit', matterSubject),
   async offers({db}, ability, which) {

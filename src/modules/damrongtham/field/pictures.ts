@@ -14,7 +14,7 @@ export const pictureFields = {
 }
 type Pictures = Input<typeof pictureFields>
 
-export const pictureWidgets = (stored: readonly FileView[]) => ({
+export const buildPictureRemovalOptions = (stored: readonly FileView[]) => ({
   remove:
     stored.length > 0 ? {options: stored.map(({id, name}, at) => ({value: id, label: `${at + 1}. ${name}`}))} : null,
 })

@@ -13,14 +13,14 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
 import {requireMatter} from '../matter/load.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {isMatterOpen, matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {buildPictureList, pictureWidgets, validatePictures} from './pictures.ts'
+import {buildPictureList, buildPictureRemovalOptions, validatePictures} from './pictures.ts'
 import {
   maxVisitPlaceLength,
   recordVisit,
@@ -53,7 +53,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     requireOpen(matter) {
       if (!isMatterOpen(matter)) throw conflict('siteVisit.problem.ended')
     },
-    widgets: () => pictureWidgets([]),
+    widgets: () => buildPictureRemovalOptions([]),
     values: (matter, {state}) => ({
       visitedOn: deps.clock.today(),
       place: formatMatterLocation(matter).slice(0, maxVisitPlaceLength),
@@ -68,7 +68,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     load,
     ...shared,
     ...correctionForm(deps, visitCorrection),
-    widgets: async ({entry}, t) => pictureWidgets(await listFileViews(deps, visitSubject, entry.id, t)),
+    widgets: async ({entry}, t) => buildPictureRemovalOptions(await listFileViews(deps, visitSubject, entry.id, t)),
     page: ({title}, t) => ({title: t('siteVisit.correct'), lead: title, verb: t('siteVisit.save')}),
     flash: 'siteVisit.said.corrected',
   })
@@ -98,8 +98,8 @@ async function loadVisitWithFiles(ctx: Ctx, deps: Deps, matterId: string) {
 /** Validates that the visit date is between the matter's receipt date and today. */
 function validateVisitDate({visitedOn}: Partial<VisitInput>, receivedOn: Day, today: Day) {
   const day = visitedOn ?? today
-  if (day > today) return [problemAt('visitedOn', 'siteVisit.problem.future')]
-  return day < receivedOn ? [problemAt('visitedOn', 'siteVisit.problem.early', {receivedOn})] : []
+  if (day > today) return [buildFieldError('visitedOn', 'siteVisit.problem.future')]
+  return day < receivedOn ? [buildFieldError('visitedOn', 'siteVisit.problem.early', {receivedOn})] : []
 }
 
 type LoadedVisit = {visit: VisitTable; nth: number; files: FileView[]}

@@ -10,8 +10,8 @@ import {findDispute} from '../consumer/consumer.store.ts'
 import {actDayField} from '../desk/matter-form.ts'
 import {listSiteVisits, siteVisits} from '../field/visit.store.ts'
 import {describeVisit} from '../field/visit.ts'
-import {eraseLetterContent, letterSubjectIds, listSignedLetterOriginals} from '../letters/letters.store.ts'
-import {listLinkEntries, listMatterLinks} from '../link/link.store.ts'
+import {eraseLetterContent, listLetterOwnerRecordIds, listSignedLetterOriginals} from '../letters/letters.store.ts'
+import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {listMatterNotes, loadPetitioner, matterNotes, matters, petitioners} from '../matter/matter.store.ts'
 import {matterNumber, matterResponseDates} from '../matter/matter.ts'
@@ -25,7 +25,7 @@ import {
 } from '../notification/notification.store.ts'
 import {thai} from '../notification/notification.ts'
 import {listMatterFiles} from '../redaction/redaction.actions.ts'
-import {validateMatterActDate} from '../report/timeline.store.ts'
+import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {handovers} from './handover.store.ts'
 import {canHandOverMatter} from './handover.ts'
 
@@ -78,7 +78,7 @@ export async function handOverMatter(
     all.push(await loadHandoverContent(tx, deps, await matters.locked(tx, joined.id, null)))
   const handedOn = input.handedOn ?? tx.today
   for (const {row} of all) {
-    const problems = await validateMatterActDate(tx, row, 'handedOn', handedOn)
+    const problems = await validateMatterActionDate(tx, row, 'handedOn', handedOn)
     if (problems.length > 0) throw invalid(problems)
   }
   const bars = (await listMatterBars(tx.db, id)).filter(isConfirmedBar)
@@ -95,7 +95,7 @@ export async function handOverMatter(
     matters: all.map(({handed}) => handed) as [HandedOverMatter],
   })
   for (const [at, {row, petitioner, written, files}] of all.entries()) {
-    await eraseLetterContent(tx.db, await letterSubjectIds(tx.db, row.id))
+    await eraseLetterContent(tx.db, await listLetterOwnerRecordIds(tx.db, row.id))
     for (const file of files) await removeFile(tx, file.id)
     // The letters of these notifications stay in the archive, where no page shows them, until the matter is destroyed.
     for (const telling of await listPetitionerNotifications(tx.db, [row.id]))
@@ -116,7 +116,7 @@ async function loadHandoverContent({db}: Tx, {keys}: Deps, row: MatterTable) {
   const petitioner = await loadPetitioner(db, row.id)
   const written = (await listMatterNotes(db, row.id)).reverse()
   const files = await listMatterFiles(db, row.id)
-  const originalIds = pluckIds(await listSignedLetterOriginals(db, await letterSubjectIds(db, row.id)))
+  const originalIds = pluckIds(await listSignedLetterOriginals(db, await listLetterOwnerRecordIds(db, row.id)))
   const scans = await filesOfRecords(db, 'IssuedPaper', originalIds)
   const sealed = [...(await filesOfRecord(db, petitionerSubject, row.id)), ...scans]
   const identity = decryptPetitionerIdentity(keys, petitioner)
@@ -147,8 +147,8 @@ async function loadHandoverContent({db}: Tx, {keys}: Deps, row: MatterTable) {
  */
 async function collectRelatedTexts(db: Reader, id: string): Promise<string[]> {
   const texts: string[] = []
-  for (const link of await listMatterLinks(db, id))
-    for (const {kind, onDay, words: text} of (await listLinkEntries(db, [link.id])).reverse())
+  for (const link of await listMatterReferrals(db, id))
+    for (const {kind, onDay, words: text} of (await listReferralEntries(db, [link.id])).reverse())
       if (['progress', 'answer', 'not-ours'].includes(kind))
         texts.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${text}`)
   const dispute = await findDispute(db, id)

@@ -4,10 +4,10 @@ import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {listMatterBars} from '../concern/concern.store.ts'
-import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
+import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
 import {matterCrumbs, matterNumber, matterPath, matterStateBadge, matterSubject} from '../matter/matter.ts'
 import {thai} from '../notification/notification.ts'
-import {validateMatterActDate} from '../report/timeline.store.ts'
+import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {handOverMatter, handoverFields} from './handover.actions.ts'
 import {findHandedOverMatter} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
@@ -19,10 +19,10 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
     fields: handoverFields,
     values: async ({id}) => ({named: (await listMatterBars(deps.db, id)).flatMap(({post}) => post ?? [])}),
     version: ({version}) => version,
-    page: (matter, t) => ({...leadWithMatterTitle('handover')(matter, t), grave: true}),
+    page: (matter, t) => ({...prefixIntroWithMatterTitle('handover')(matter, t), grave: true}),
     check: (input, matter) =>
       hasUnparsedField(input)
-        ? validateMatterActDate({db: deps.db, today: deps.clock.today()}, matter, 'handedOn', input.handedOn)
+        ? validateMatterActionDate({db: deps.db, today: deps.clock.today()}, matter, 'handedOn', input.handedOn)
         : [],
     run: (tx, {id}, input, {version}) => handOverMatter(tx, deps, id, {...input, version}),
   })

@@ -4,12 +4,12 @@ import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Keys, type Problem, pluckIds} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {cleanText, type Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {addMatterBars} from '../concern/concern.actions.ts'
 import {listMatterBars} from '../concern/concern.store.ts'
 import {disputeIds} from '../consumer/consumer.store.ts'
-import {listMatterLinks, serviceLinks} from '../link/link.store.ts'
-import {isDraftLink} from '../link/link.ts'
+import {listMatterReferrals, serviceLinks} from '../link/link.store.ts'
+import {isDraftReferral} from '../link/link.ts'
 import {refreshMatterState} from '../link/lock.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
@@ -20,7 +20,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {voidMatterResults} from '../notification/notification.actions.ts'
 import {findResultNotification} from '../notification/notification.store.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {updateMatterTimelines, validateMatterActDate} from '../report/timeline.store.ts'
+import {updateMatterTimelines, validateMatterActionDate} from '../report/timeline.store.ts'
 import {listVisibleJoinedMatters, listVisibleMattersByIds} from './joining.store.ts'
 
 /**
@@ -66,7 +66,9 @@ async function resolveMattersToJoin(
   const isFound = (number: ReturnType<typeof parseMatterNumber>) =>
     number && byNumber.some((row) => matterNumber(row) === matterNumber(number))
   const numberProblems = (key: string, wrong: string[]): Problem[] =>
-    wrong.length > 0 ? [problemAt('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})] : []
+    wrong.length > 0
+      ? [buildFieldError('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})]
+      : []
   // A consumer dispute cannot be joined, because its own deadlines would silently stop being tracked.
   const disputes = new Set((await disputeIds(db, pluckIds(fresh)).execute()).map(({id}) => id))
   const problems = [
@@ -82,7 +84,7 @@ async function resolveMattersToJoin(
   ]
   for (const matter of [main, ...fresh])
     if (!problems.some(({field}) => field === 'joinedOn'))
-      problems.push(...(await validateMatterActDate({db, today}, matter, 'joinedOn', chosen.joinedOn)))
+      problems.push(...(await validateMatterActionDate({db, today}, matter, 'joinedOn', chosen.joinedOn)))
   if (problems.length > 0) throw invalid(problems)
   if (fresh.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
   return [...new Set(pluckIds(fresh))]
@@ -121,7 +123,7 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
 export async function separateMatter(tx: Tx, id: string, reason: string, partedOn: Day): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
-  const problems = await validateMatterActDate(tx, matter, 'partedOn', partedOn)
+  const problems = await validateMatterActionDate(tx, matter, 'partedOn', partedOn)
   if (problems.length > 0) throw invalid(problems)
   await detachJoinedMatter(tx, matter, {reason, after: {partedOn}})
   await updateMatterTimelines(tx, [id], partedOn)
@@ -168,11 +170,11 @@ export async function reassignLeadingMatter(tx: Tx, keys: Keys, matter: MatterTa
   for (const id of otherIds)
     await matters.change(tx, await matters.locked(tx, id, null), {joinedToId: newLeadId}, 'joined')
   if (matter.state === 'closed') await voidMatterResults(tx, newLeadId)
-  for (const link of await listMatterLinks(tx.db, matter.id)) {
+  for (const link of await listMatterReferrals(tx.db, matter.id)) {
     const isOthers = [newLeadId, ...otherIds].includes(link.originId)
     // An unsigned referral written for the withdrawn matter ends with it. A sent referral continues without the
     // petitioner's name.
-    if (link.past === 1 || (!isOthers && isDraftLink(link))) continue
+    if (link.past === 1 || (!isOthers && isDraftReferral(link))) continue
     const origin = isOthers ? {} : {originId: newLeadId, informant: 'blank' as const}
     await serviceLinks.change(tx, link, {matterId: newLeadId, ...origin}, 'followed')
   }

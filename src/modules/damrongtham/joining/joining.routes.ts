@@ -16,7 +16,7 @@ import {listMattersByBlindIndex} from '../list/list.store.ts'
 import {findSimilarMatters} from '../list/similar.ts'
 import {loadPetitioner} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {validateMatterActDate} from '../report/timeline.store.ts'
+import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {isMatterJoinable, joinMatters, maxJoinedMatters, separateMatter} from './joining.actions.ts'
 
 export function matterJoiningRoutes(router: Routes, deps: Deps): void {
@@ -51,7 +51,7 @@ export function matterJoiningRoutes(router: Routes, deps: Deps): void {
     fields: {reason: reasonField, partedOn: actDayField('matter.field.partedOn')},
     check: (input, matter) =>
       hasUnparsedField(input)
-        ? validateMatterActDate({db: deps.db, today: deps.clock.today()}, matter, 'partedOn', input.partedOn)
+        ? validateMatterActionDate({db: deps.db, today: deps.clock.today()}, matter, 'partedOn', input.partedOn)
         : [],
     page: (_, t) => titleAndButton('desk.parting.title', t),
     run: (tx, {id}, {reason, partedOn}) => separateMatter(tx, id, reason, partedOn ?? tx.today),

@@ -1,12 +1,12 @@
 // Permissions for editing the wording of a matter's letters and for opening their scans.
 import {type Ability, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden} from '#lib'
-import type {Authorship} from '#services/documents'
+import type {DocumentAuthorAccess} from '#services/documents'
 import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {revealWindowStart} from '../matter/petitioner.ts'
+import {getIdentityAccessWindowStart} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {hasRevealedPetitioner, listPetitionerRevealers} from '../notification/notification.store.ts'
+import {hasRevealedPetitioner, listPetitionerIdentityViewers} from '../notification/notification.store.ts'
 import {validateAnonymousWording} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {hasMatterRedactions} from './letters.store.ts'
@@ -16,7 +16,7 @@ const isReservedForHead = async (db: Reader, ability: Ability, matter: MatterTab
 
 /**
  * Returns the accounts that may open the scans stored with an approval request, by the same rule as
- * `requireMatterAuthor`.
+ * `requireMatterLetterEditor`.
  */
 export async function listMatterScanReaders(
   {db, clock}: {db: Reader; clock: Deps['clock']},
@@ -25,7 +25,7 @@ export async function listMatterScanReaders(
 ): Promise<string[] | 'all'> {
   if (!can(ability, 'edit', matterSubject, matter) || (await isReservedForHead(db, ability, matter))) return []
   if ((await loadPetitioner(db, matter.id)).identitySealed === null) return 'all'
-  return listPetitionerRevealers(db, matter.id, revealWindowStart(clock.now()))
+  return listPetitionerIdentityViewers(db, matter.id, getIdentityAccessWindowStart(clock.now()))
 }
 
 /**
@@ -35,12 +35,12 @@ export async function listMatterScanReaders(
  * of the matter's text was redacted, only the head of the centre sees them.
  * @throws Refusal not-found, forbidden
  */
-export async function requireMatterAuthor(
+export async function requireMatterLetterEditor(
   {keys, clock}: Deps,
   db: Reader,
   {ability, actor}: Caller,
   matterId: string,
-): Promise<Omit<Authorship, 'href' | 'stage'>> {
+): Promise<Omit<DocumentAuthorAccess, 'href' | 'stage'>> {
   const matter = await matters.require(db, ability, matterId, 'edit')
   if (actor.token) throw forbidden()
   const petitioners = await listJoinedPetitioners(db, keys, matter)
@@ -48,7 +48,12 @@ export async function requireMatterAuthor(
   async function scanRefusal() {
     if (await isReservedForHead(db, ability, matter)) return 'counter.scanForHead'
     if (!petitioners.find((each) => each.matterId === matterId)?.identity) return null
-    const isRevealed = await hasRevealedPetitioner(db, matterId, actor.accountId, revealWindowStart(clock.now()))
+    const isRevealed = await hasRevealedPetitioner(
+      db,
+      matterId,
+      actor.accountId,
+      getIdentityAccessWindowStart(clock.now()),
+    )
     return isRevealed ? null : 'counter.scanAfterReveal'
   }
   return {

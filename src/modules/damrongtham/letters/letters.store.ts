@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import {matterSubject} from '../matter/matter.ts'
 
 /** Returns the ids of a matter and of all its records that can have a letter. */
-export async function letterSubjectIds(db: Reader, matterId: string): Promise<string[]> {
+export async function listLetterOwnerRecordIds(db: Reader, matterId: string): Promise<string[]> {
   const links = db.selectFrom('link').select('id').where('matterId', '=', matterId)
   const rows = await links
     .unionAll(db.selectFrom('linkEntry').select('id').where('linkId', 'in', links))

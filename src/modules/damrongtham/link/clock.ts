@@ -4,12 +4,12 @@ import type {Deps, Reader} from '#core'
 import {loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
-export const linkRules = {
+export const referralRules = {
   sending: 'interior/matter-sent-on',
   report: 'interior/agency-reports-in-15-days',
   reminder: 'interior/silent-agency-reminded',
 }
-const {report, reminder} = linkRules
+const {report, reminder} = referralRules
 
 const ruleParameters = {
   days: {rule: report, name: 'days'},
@@ -17,7 +17,7 @@ const ruleParameters = {
   reminders: {rule: reminder, name: 'reminders'},
 }
 
-export async function loadLinkDeadlines(deps: Deps, db: Reader) {
+export async function loadReferralDeadlines(deps: Deps, db: Reader) {
   const {dueOn, number} = await loadRuleDeadlines(deps, db, {report, reminder}, ruleParameters)
   return {
     days: (day: Day) => number('days', day),
@@ -32,4 +32,4 @@ export async function loadLinkDeadlines(deps: Deps, db: Reader) {
   }
 }
 
-export type LinkDeadlines = Awaited<ReturnType<typeof loadLinkDeadlines>>
+export type ReferralDeadlines = Awaited<ReturnType<typeof loadReferralDeadlines>>

@@ -1,30 +1,30 @@
 import type {Reader, Translate} from '#core'
 import type {Consequence} from '#web'
-import {dayConsequence} from '../matter/consequences.ts'
+import {buildDatePreviewRow} from '../matter/consequences.ts'
 import {matterStateBadge} from '../matter/matter.ts'
 import {matterById} from '../tell/tell.store.ts'
-import {linkById, listLinkEntries} from './link.store.ts'
+import {listReferralEntries, referralById} from './link.store.ts'
 
 /**
  * Lists a referral's derived values for the preview of a correction. Only the centre's staff (`isInside`) also see the
  * list of entries and the matter's status.
  */
-export async function linkConsequences(
+export async function describeReferralCorrectionEffects(
   db: Reader,
   id: string,
   isInside: boolean,
   t: Translate,
 ): Promise<Consequence[]> {
-  const link = await linkById(db, id)
+  const link = await referralById(db, id)
   if (!link) return []
   const own = [
     {label: t('centreCorrection.linkState'), value: t(`link.state.${link.state}`)},
     ...(['receivedOn', 'dueOn', 'reportedOn'] as const).map((name) =>
-      dayConsequence(`link.field.${name}`, link[name], t),
+      buildDatePreviewRow(`link.field.${name}`, link[name], t),
     ),
   ]
   if (!isInside) return own
-  const kinds = (await listLinkEntries(db, [id])).reverse().map(({kind}) => t(`link.kind.${kind}`))
+  const kinds = (await listReferralEntries(db, [id])).reverse().map(({kind}) => t(`link.kind.${kind}`))
   return [
     ...own,
     {label: t('link.entries'), value: kinds.join(', ') || null},

@@ -4,17 +4,17 @@ import {type Ability, can} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {MatterTable} from '../matter/tables.ts'
-import type {LinkEntryInput} from './link.fields.ts'
-import {canNamePetitioner, disclosesInformant, isActiveLink, isLinkWithAgency, linkSubject} from './link.ts'
-import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
+import type {ReferralEntryInput} from './link.fields.ts'
+import {canNamePetitioner, disclosesInformant, isActiveReferral, isReferralWithAgency, referralSubject} from './link.ts'
+import type {ReferralEntryTable, ReferralEntryTypeName, ReferralTable} from './tables.ts'
 
-export type LinkAct = {
+export type ReferralEntryType = {
   /**
    * The permission needed to record this type of entry. `answer` is the agency's permission, but the centre may also
    * record such entries on the agency's behalf when the agency replies by letter.
    */
   by: 'answer' | 'edit' | 'settle'
-  when(link: LinkTable, origin: MatterTable): boolean
+  when(link: ReferralTable, origin: MatterTable): boolean
   words?: 'required' | 'optional'
   /** The entry is internal to the centre and hidden from the agency. */
   inner?: true
@@ -22,45 +22,46 @@ export type LinkAct = {
   isDated?: true
 }
 
-const isSent = ({state}: LinkTable) => state === 'sent'
+const isSent = ({state}: ReferralTable) => state === 'sent'
 
-export const linkActs: Record<LinkActName, LinkAct> = {
+export const referralEntryTypes: Record<ReferralEntryTypeName, ReferralEntryType> = {
   receipt: {by: 'answer', when: (link) => isSent(link) && link.receivedOn === null},
   answer: {by: 'answer', when: isSent, words: 'required'},
   progress: {by: 'answer', when: isSent, words: 'required'},
   'not-ours': {by: 'answer', when: isSent, words: 'required'},
   accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional', isDated: true},
   more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required', isDated: true},
-  reminded: {by: 'edit', when: isLinkWithAgency, words: 'required', inner: true, isDated: true},
+  reminded: {by: 'edit', when: isReferralWithAgency, words: 'required', inner: true, isDated: true},
   ended: {
     by: 'edit',
-    when: (link) => isActiveLink(link) && link.state !== 'answered',
+    when: (link) => isActiveReferral(link) && link.state !== 'answered',
     words: 'required',
     isDated: true,
   },
   disclosed: {
     by: 'settle',
-    when: (link, origin) => isLinkWithAgency(link) && canNamePetitioner(origin) && !disclosesInformant(link, origin),
+    when: (link, origin) =>
+      isReferralWithAgency(link) && canNamePetitioner(origin) && !disclosesInformant(link, origin),
     words: 'required',
     inner: true,
   },
   revealed: {
     by: 'edit',
-    when: (link, origin) => isActiveLink(link) && disclosesInformant(link, origin),
+    when: (link, origin) => isActiveReferral(link) && disclosesInformant(link, origin),
     words: 'required',
     inner: true,
   },
 }
 
-export const linkActNames = Object.keys(linkActs) as LinkActName[]
+export const referralEntryTypeNames = Object.keys(referralEntryTypes) as ReferralEntryTypeName[]
 
-export const canRecordLinkAct = (ability: Ability, {by}: LinkAct, link: LinkTable): boolean =>
-  can(ability, by, linkSubject, link) || (by === 'answer' && can(ability, 'edit', linkSubject, link))
+export const canRecordReferralEntry = (ability: Ability, {by}: ReferralEntryType, link: ReferralTable): boolean =>
+  can(ability, by, referralSubject, link) || (by === 'answer' && can(ability, 'edit', referralSubject, link))
 
-export const isRecordedForAgency = (ability: Ability, {by}: LinkAct, link: LinkTable): boolean =>
-  by === 'answer' && can(ability, 'edit', linkSubject, link)
+export const isRecordedForAgency = (ability: Ability, {by}: ReferralEntryType, link: ReferralTable): boolean =>
+  by === 'answer' && can(ability, 'edit', referralSubject, link)
 
-export const isLinkAct = (kind: string): kind is LinkActName => kind in linkActs
+export const isReferralEntryTypeName = (kind: string): kind is ReferralEntryTypeName => kind in referralEntryTypes
 
 /**
  * Returns whether the user may correct or withdraw an entry in a referral's log. The centre and the agency each correct
@@ -68,34 +69,35 @@ export const isLinkAct = (kind: string): kind is LinkActName => kind in linkActs
  * the agency's entries. An entry cannot be changed if it records a viewing of the informant's identity, a numbered
  * reminder or an agency merger.
  */
-export function linkEntryPermissions(
+export function getReferralEntryPermissions(
   ability: Ability,
-  link: LinkTable,
-  entry: LinkEntryTable,
-  all: readonly LinkEntryTable[],
+  link: ReferralTable,
+  entry: ReferralEntryTable,
+  all: readonly ReferralEntryTable[],
 ) {
   const {kind, onPaper} = entry
-  const isCentre = can(ability, 'edit', linkSubject, link)
-  if (!isLinkAct(kind) || kind === 'revealed') return {correct: false, withdraw: isCentre && kind.startsWith('matter-')}
-  const {by} = linkActs[kind]
+  const isCentre = can(ability, 'edit', referralSubject, link)
+  if (!isReferralEntryTypeName(kind) || kind === 'revealed')
+    return {correct: false, withdraw: isCentre && kind.startsWith('matter-')}
+  const {by} = referralEntryTypes[kind]
   if (by !== 'answer')
-    return {correct: can(ability, by, linkSubject, link), withdraw: can(ability, by, linkSubject, link)}
+    return {correct: can(ability, by, referralSubject, link), withdraw: can(ability, by, referralSubject, link)}
   if (isCentre) return {correct: onPaper === 1, withdraw: true}
-  const isChecked = !isActiveLink(link) || all.some((later) => later.kind === 'more' && later.id > entry.id)
-  const isOwn = onPaper === 0 && !isChecked && can(ability, 'answer', linkSubject, link)
+  const isChecked = !isActiveReferral(link) || all.some((later) => later.kind === 'more' && later.id > entry.id)
+  const isOwn = onPaper === 0 && !isChecked && can(ability, 'answer', referralSubject, link)
   return {correct: isOwn, withdraw: isOwn}
 }
 
-export function validateLinkEntry(
-  name: LinkActName,
-  link: LinkTable,
-  {onDay, dueOn, words: text}: LinkEntryInput,
+export function validateReferralEntry(
+  name: ReferralEntryTypeName,
+  link: ReferralTable,
+  {onDay, dueOn, words: text}: ReferralEntryInput,
   today: Day,
 ): Problem[] {
   const answeredOn = name === 'accepted' || name === 'more' ? link.reportedOn : null
   const earliest = answeredOn ?? (name === 'reminded' ? null : link.receivedOn) ?? link.sentOn ?? today
   const found: [string, boolean, string, Day?][] = [
-    ['words', linkActs[name].words === 'required' && text === null, 'form.required'],
+    ['words', referralEntryTypes[name].words === 'required' && text === null, 'form.required'],
     ['onDay', onDay !== null && onDay > today, 'link.problem.notYet'],
     ['onDay', onDay !== null && onDay < earliest, 'link.problem.tooEarly', earliest],
     ['dueOn', dueOn !== null && dueOn <= (onDay ?? today), 'link.problem.passed'],

@@ -1,30 +1,30 @@
 // Records referral letters that were sent to an agency before their matter was entered in Mukda.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {markFromPaper, type PaperAct} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {thai} from '../notification/notification.ts'
-import {loadLinkDeadlines} from './clock.ts'
-import {linkConsequences} from './consequences.ts'
-import {recomputeLink} from './entry.actions.ts'
+import {loadReferralDeadlines} from './clock.ts'
+import {describeReferralCorrectionEffects} from './consequences.ts'
+import {recomputeReferral} from './entry.actions.ts'
 import {isExemptFromOrders, loadAgencyHeadTitle} from './letter.ts'
-import {linkById, listLinkEntries, serviceLinks} from './link.store.ts'
-import {linkSubject} from './link.ts'
-import {addLinkEntry, lockLink, refreshMatterState} from './lock.ts'
-import {buildSentLinkColumns} from './progress.ts'
-import type {LinkTable} from './tables.ts'
+import {listReferralEntries, referralById, serviceLinks} from './link.store.ts'
+import {referralSubject} from './link.ts'
+import {addReferralEntry, lockReferral, refreshMatterState} from './lock.ts'
+import {buildSentReferralColumns} from './progress.ts'
+import type {ReferralTable} from './tables.ts'
 
-type ImportedLetter = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
+type ImportedLetter = Pick<ReferralTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
 
 /**
  * Records a referral that was sent on paper. The matter's text is not copied, because the agency can read the referral
  * and no one has checked that text for names.
  * @returns the referral's ID
  */
-export async function recordImportedLink(
+export async function recordImportedReferral(
   tx: Tx,
   deps: Deps,
   matter: MatterTable,
@@ -38,7 +38,7 @@ export async function recordImportedLink(
   )
   const row = {
     ...earlier,
-    ...buildSentLinkColumns(sentOn, await loadLinkDeadlines(deps, tx.db)),
+    ...buildSentReferralColumns(sentOn, await loadReferralDeadlines(deps, tx.db)),
     // Earlier reminders on paper are unknown, so the reminder period starts today.
     lastNewsOn: tx.today,
     ...{unitId, matterId, originId: matterId, readyOn: matter.receivedOn, addressee, exempt, asked: exempt},
@@ -60,28 +60,28 @@ export async function recordImportedLink(
   return subjectId
 }
 
-export const linkSentPaperAct: PaperAct = {
+export const referralSentOnPaperHandler: OnPaperHandler = {
   label: 'openMatters.sent',
-  subject: linkSubject,
+  subject: referralSubject,
   async mayKeep(db, ability, {subjectId}) {
-    const link = await linkById(db, subjectId)
-    return link !== undefined && can(ability, 'edit', linkSubject, link)
+    const link = await referralById(db, subjectId)
+    return link !== undefined && can(ability, 'edit', referralSubject, link)
   },
   async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
-    const {link} = await lockLink(tx, subjectId)
-    const [day] = (await listLinkEntries(tx.db, [link.id])).map(({onDay}) => onDay).sort()
+    const {link} = await lockReferral(tx, subjectId)
+    const [day] = (await listReferralEntries(tx.db, [link.id])).map(({onDay}) => onDay).sort()
     if (doneOn < link.readyOn) throw invalidField('doneOn', 'counter.notBefore', {day: link.readyOn})
     if (day && doneOn > day) throw invalidField('doneOn', 'counter.notAfter', {day})
     if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
     await serviceLinks.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'corrected')
-    await recomputeLink(tx, deps, link.id)
+    await recomputeReferral(tx, deps, link.id)
   },
   async withdraw(tx, {subjectId}, reason) {
-    const {link} = await lockLink(tx, subjectId)
+    const {link} = await lockReferral(tx, subjectId)
     if (link.receivedOn !== null) throw conflict('centreCorrection.problem.hasEntries')
     const unsent = {state: 'ended', sentOn: null, letter: null, countsFrom: null, dueOn: null} as const
-    await addLinkEntry(tx, link, {kind: 'ended', words: reason}, unsent)
+    await addReferralEntry(tx, link, {kind: 'ended', words: reason}, unsent)
     await refreshMatterState(tx, link.matterId)
   },
-  follows: (db, {subjectId}, t) => linkConsequences(db, subjectId, true, t),
+  follows: (db, {subjectId}, t) => describeReferralCorrectionEffects(db, subjectId, true, t),
 }

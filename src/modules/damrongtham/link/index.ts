@@ -3,42 +3,44 @@
 import {canSome, type Listener} from '#core'
 import type {NavEntry, PanelLoader} from '#web'
 import {matterSubject} from '../matter/matter.ts'
-import {linkLetterPanel} from './link.page.ts'
-import {linkDocumentType, linkSubject, linksPath} from './link.ts'
+import {referralLetterPanel} from './link.page.ts'
+import {referralDocumentType, referralSubject, serviceLinksPath} from './link.ts'
 import {remindAgenciesNightly} from './remind.ts'
-import {reassignClosedAgencyLinks, syncLinksWithMatters} from './sync.ts'
-import {hasReadableLink} from './tasks.store.ts'
+import {reassignClosedAgencyReferrals, syncReferralsWithMatters} from './sync.ts'
+import {hasReadableReferral} from './tasks.store.ts'
 
-export {linkRecords} from './link.store.ts'
-export {linkPath, linkSubject} from './link.ts'
-export {linkRuleSubject} from './rule-subject.ts'
-export {overdueLinksBriefing} from './tasks.ts'
+export {referralRecords} from './link.store.ts'
+export {referralPath, referralSubject} from './link.ts'
+export {referralRuleSubject} from './rule-subject.ts'
+export {overdueReferralsBriefing} from './tasks.ts'
 
-export const linkJobs = {'damrongtham.remind': remindAgenciesNightly}
+export const referralJobs = {'damrongtham.remind': remindAgenciesNightly}
 
-export const linkListeners: Listener[] = [
-  {hears: [matterSubject], listen: syncLinksWithMatters},
-  {hears: ['Unit'], listen: reassignClosedAgencyLinks},
+export const referralListeners: Listener[] = [
+  {hears: [matterSubject], listen: syncReferralsWithMatters},
+  {hears: ['Unit'], listen: reassignClosedAgencyReferrals},
 ]
 
-export const linkApprovals = {[linkDocumentType]: async () => (await import('./letter.paper.ts')).linkApprovalKind}
+export const referralApprovals = {
+  [referralDocumentType]: async () => (await import('./letter.paper.ts')).referralApprovalKind,
+}
 
-export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
+export const referralDispatches = {[referralSubject]: async () => (await import('./letter.mail.ts')).referralMail}
 
-export const loadLinkLetterTemplate = async () => (await import('./letter.paper.ts')).linkLetterTemplate
+export const loadReferralLetterTemplate = async () => (await import('./letter.paper.ts')).referralLetterTemplate
 
-export const loadLinkReminderTemplate = async () => (await import('./letter.paper.ts')).linkReminderTemplate
+export const loadReferralReminderTemplate = async () => (await import('./letter.paper.ts')).referralReminderTemplate
 
-export const linkPanels: PanelLoader = async (deps, caller, of, lang) =>
-  of.subject === linkSubject ? linkLetterPanel(deps, caller, of, lang) : []
+export const referralPanels: PanelLoader = async (deps, caller, of, lang) =>
+  of.subject === referralSubject ? referralLetterPanel(deps, caller, of, lang) : []
 
-export const linkNav: NavEntry = {
+export const referralNav: NavEntry = {
   label: 'link.nav',
-  href: linksPath,
+  href: serviceLinksPath,
   group: 'complaints',
   order: 4,
   isEmptyInbox: async (db, {ability}) =>
-    !canSome(ability, 'edit', linkSubject) && !(await hasReadableLink(db, ability)),
+    !canSome(ability, 'edit', referralSubject) && !(await hasReadableReferral(db, ability)),
   shows: (ability, actor) =>
-    canSome(ability, 'edit', linkSubject) ? actor.kind === 'account' : canSome(ability, 'answer', linkSubject),
+    canSome(ability, 'edit', referralSubject) ? actor.kind === 'account' : canSome(ability, 'answer', referralSubject),
 }

@@ -2,9 +2,9 @@
 import {type Caller, can, type Deps} from '#core'
 import {loadPetitioner} from '../matter/matter.store.ts'
 import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
-import {listLinkEntries, loadOriginMatter} from './link.store.ts'
-import {disclosesInformant, linkSubject} from './link.ts'
-import type {LinkTable} from './tables.ts'
+import {listReferralEntries, loadOriginMatter} from './link.store.ts'
+import {disclosesInformant, referralSubject} from './link.ts'
+import type {ReferralTable} from './tables.ts'
 
 export const informantFieldNames = ['name', 'address', 'phone', 'email'] as const
 
@@ -12,10 +12,10 @@ export const informantFieldNames = ['name', 'address', 'phone', 'email'] as cons
  * Whether the caller, an officer of the centre, has recorded a reason today for printing this letter with the
  * informant's details.
  */
-export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: Caller, link: LinkTable) {
-  if (actor.token || !can(ability, 'edit', linkSubject, link)) return false
+export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: Caller, link: ReferralTable) {
+  if (actor.token || !can(ability, 'edit', referralSubject, link)) return false
   if (!disclosesInformant(link, await loadOriginMatter(db, link))) return false
-  return (await listLinkEntries(db, [link.id])).some(
+  return (await listReferralEntries(db, [link.id])).some(
     ({kind, accountId, onDay}) => kind === 'revealed' && accountId === actor.accountId && onDay === clock.today(),
   )
 }
@@ -24,7 +24,10 @@ export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: 
  * Returns the informant's decrypted details, keyed by the letter's placeholder names. The caller must have checked that
  * the user may see them.
  */
-export async function loadInformantDetails({db, keys}: Deps, {originId}: LinkTable): Promise<Record<string, string>> {
+export async function loadInformantDetails(
+  {db, keys}: Deps,
+  {originId}: ReferralTable,
+): Promise<Record<string, string>> {
   const identity = decryptPetitionerIdentity(keys, await loadPetitioner(db, originId))
   return Object.fromEntries(identity ? informantFieldNames.map((part) => [part, identity[part] ?? '-']) : [])
 }

@@ -6,42 +6,42 @@ import {type ApprovalResult, submitForApproval, withdrawRequest} from '#services
 import {cleanUploads, filesOfRecord, readFileName, readFilesAsUploads, removeFile, storeFile} from '#services/files'
 import {letterPrefix, readSetting} from '#services/settings'
 import {buddhistOffset, type Day, yearOf} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {listJoinedMatters, listMatterNotesByKind} from '../notification/notification.store.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {listMatterFiles} from '../redaction/redaction.actions.ts'
-import {loadLinkDeadlines} from './clock.ts'
-import {isExemptFromOrders, listRecipientAgencies, loadAgencyHeadTitle, resolveLinkRecipient} from './letter.ts'
-import type {LinkLetterInput} from './link.fields.ts'
-import {listMatterLinks, loadOriginMatter, nextLinkNumber, serviceLinks} from './link.store.ts'
+import {loadReferralDeadlines} from './clock.ts'
+import {isExemptFromOrders, listRecipientAgencies, loadAgencyHeadTitle, resolveReferralRecipient} from './letter.ts'
+import type {ReferralLetterInput} from './link.fields.ts'
+import {listMatterReferrals, loadOriginMatter, nextReferralNumber, serviceLinks} from './link.store.ts'
 import {
   canNamePetitioner,
   canReferMatter,
-  isActiveLink,
-  isDraftLink,
+  isActiveReferral,
+  isDraftReferral,
   isSameRecipient,
-  linkDocumentType,
-  linkEnclosureSubject,
-  linkSubject,
+  referralDocumentType,
+  referralEnclosureSubject,
+  referralSubject,
 } from './link.ts'
-import {addLinkEntry, lockLink, refreshMatterState} from './lock.ts'
-import {buildSentLinkColumns} from './progress.ts'
+import {addReferralEntry, lockReferral, refreshMatterState} from './lock.ts'
+import {buildSentReferralColumns} from './progress.ts'
 import {resolveMatterSigner} from './signer.ts'
-import {reassignClosedAgencyLinks} from './sync.ts'
-import type {LinkTable} from './tables.ts'
+import {reassignClosedAgencyReferrals} from './sync.ts'
+import type {ReferralTable} from './tables.ts'
 
-type LetterContext = {origin: MatterTable; others: LinkTable[]}
+type LetterContext = {origin: MatterTable; others: ReferralTable[]}
 
 /** Validates a referral letter beyond its schema, and resolves its recipient and the copies of its enclosures. */
-export async function validateLinkLetter(
+export async function validateReferralLetter(
   {db, today}: {db: Deps['db']; today: Day},
   {keys}: Pick<Deps, 'keys'>,
   {origin, others}: LetterContext,
   input: Pick<
-    LinkLetterInput,
+    ReferralLetterInput,
     | 'agencyId'
     | 'outside'
     | 'title'
@@ -54,13 +54,16 @@ export async function validateLinkLetter(
     | 'filesChecked'
   >,
 ) {
-  const {agency, body, problems} = resolveLinkRecipient(await listRecipientAgencies(db, origin.unitId, today), input)
+  const {agency, body, problems} = resolveReferralRecipient(
+    await listRecipientAgencies(db, origin.unitId, today),
+    input,
+  )
   const wrong = (field: string, key: string): Problem[] => [{field, message: {key: `link.problem.${key}`}}]
   const people = (await listJoinedPetitioners(db, keys, origin)).filter(
     ({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency',
   )
   const {title, what, spot, enclosures, namesake = false} = input
-  const isTwice = body !== null && others.some((other) => isActiveLink(other) && isSameRecipient(other, body))
+  const isTwice = body !== null && others.some((other) => isActiveReferral(other) && isSameRecipient(other, body))
   const {concernsHeadOf} = await resolveMatterSigner(db, origin.id, today)
   if (concernsHeadOf(body?.agencyId ?? null))
     problems.push({field: 'agencyId', message: {key: 'concern.problem.toHim'}})
@@ -79,10 +82,16 @@ export async function validateLinkLetter(
  * Validates a referral letter and builds the columns to store.
  * @throws Refusal invalid; forbidden, because only the head of the centre may name an informant without consent
  */
-async function buildLetterColumns(tx: Tx, deps: Deps, place: LetterContext, input: LinkLetterInput, was?: LinkTable) {
+async function buildLetterColumns(
+  tx: Tx,
+  deps: Deps,
+  place: LetterContext,
+  input: ReferralLetterInput,
+  was?: ReferralTable,
+) {
   const {origin} = place
-  if (input.needed !== null) tx.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
-  const {agency, body, copies, problems} = await validateLinkLetter(tx, deps, place, input)
+  if (input.needed !== null) tx.require('settle', referralSubject, {unitId: origin.unitId, hidden: 0})
+  const {agency, body, copies, problems} = await validateReferralLetter(tx, deps, place, input)
   if (!body || problems.length > 0) throw invalid(problems)
   const isSame = was !== undefined && isSameRecipient(was, body)
   const typed = was && !isSame && input.addressee === was.addressee ? null : input.addressee
@@ -123,18 +132,19 @@ async function submitOrSaveDraft(
   tx: Tx,
   deps: Deps,
   id: string,
-  {needed, proposedOn}: LinkLetterInput,
+  {needed, proposedOn}: ReferralLetterInput,
   copies: Copies,
 ): Promise<string> {
   await replaceEnclosures(tx, deps, await serviceLinks.locked(tx, id, null), copies)
   const link = await serviceLinks.locked(tx, id, null)
-  if (needed !== null && link.informant === 'needed') await addLinkEntry(tx, link, {kind: 'disclosed', words: needed})
+  if (needed !== null && link.informant === 'needed')
+    await addReferralEntry(tx, link, {kind: 'disclosed', words: needed})
   if (link.state === 'proposed') await requestSignature(tx, deps, link, proposedOn)
   else await refreshAfterDraft(tx, link)
   return id
 }
 
-async function refreshAfterDraft(tx: Tx, {matterId}: LinkTable): Promise<void> {
+async function refreshAfterDraft(tx: Tx, {matterId}: ReferralTable): Promise<void> {
   if ((await resolveMatterSigner(tx.db, matterId, tx.today)).isSecret) await invalidateAllAbilities(tx)
   await refreshMatterState(tx, matterId)
 }
@@ -143,20 +153,20 @@ async function refreshAfterDraft(tx: Tx, {matterId}: LinkTable): Promise<void> {
  * Resubmits a returned letter for approval without changing its text.
  * @returns the approval request's ID
  */
-export async function resubmitLinkLetter(tx: Tx, deps: Deps, id: string): Promise<string> {
-  const {link} = await lockLink(tx, id)
-  tx.require('edit', linkSubject, link)
+export async function resubmitReferralLetter(tx: Tx, deps: Deps, id: string): Promise<string> {
+  const {link} = await lockReferral(tx, id)
+  tx.require('edit', referralSubject, link)
   await serviceLinks.change(tx, link, {state: 'proposed'}, 'proposed')
   return requestSignature(tx, deps, link)
 }
 
-async function requestSignature(tx: Tx, deps: Deps, link: LinkTable, proposedOn?: Day | null): Promise<string> {
+async function requestSignature(tx: Tx, deps: Deps, link: ReferralTable, proposedOn?: Day | null): Promise<string> {
   const {office, isSecret} = await resolveMatterSigner(tx.db, link.matterId, tx.today)
   if (office === null) throw conflict('concern.problem.noSigner')
   // Refresh permissions, so that the new approval request is hidden from the people whom the matter concerns.
   if (isSecret) await invalidateAllAbilities(tx)
   const id = await submitForApproval(tx, deps, {
-    matter: linkDocumentType,
+    matter: referralDocumentType,
     subjectId: link.id,
     route: office,
     proposedOn,
@@ -177,10 +187,15 @@ const newLinkDefaults = {past: 0, hidden: 0, reminders: 0}
  * Creates a referral letter and submits it for signature, or saves it as a draft.
  * @returns the referral's ID
  */
-export async function proposeLinkLetter(tx: Tx, deps: Deps, matterId: string, input: LinkLetterInput): Promise<string> {
+export async function proposeReferralLetter(
+  tx: Tx,
+  deps: Deps,
+  matterId: string,
+  input: ReferralLetterInput,
+): Promise<string> {
   const origin = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (!canReferMatter(origin)) throw conflict('link.problem.notSendable')
-  const others = await listMatterLinks(tx.db, matterId)
+  const others = await listMatterReferrals(tx.db, matterId)
   const {copies, ...letter} = await buildLetterColumns(tx, deps, {origin, others}, input)
   const isFirst = others.every(({sentOn}) => sentOn === null)
   const place = {
@@ -198,20 +213,26 @@ export async function proposeLinkLetter(tx: Tx, deps: Deps, matterId: string, in
   )
 }
 
-async function lockForChange(tx: Tx, id: string, version: number, when: (link: LinkTable) => boolean) {
-  const {link} = await lockLink(tx, id)
-  tx.require('edit', linkSubject, link)
+async function lockForChange(tx: Tx, id: string, version: number, when: (link: ReferralTable) => boolean) {
+  const {link} = await lockReferral(tx, id)
+  tx.require('edit', referralSubject, link)
   if (!when(link)) throw conflict('link.problem.overtaken')
   assertUnchanged(link, version)
-  const others = (await listMatterLinks(tx.db, link.matterId)).filter((other) => other.id !== id)
+  const others = (await listMatterReferrals(tx.db, link.matterId)).filter((other) => other.id !== id)
   return {link, origin: await loadOriginMatter(tx.db, link), others}
 }
 
 /** Corrects a letter that is not signed yet, and submits it anew. */
-export async function correctLinkLetter(tx: Tx, deps: Deps, id: string, version: number, input: LinkLetterInput) {
-  const {link, ...place} = await lockForChange(tx, id, version, isDraftLink)
+export async function correctReferralLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  version: number,
+  input: ReferralLetterInput,
+) {
+  const {link, ...place} = await lockForChange(tx, id, version, isDraftReferral)
   const {copies, ...letter} = await buildLetterColumns(tx, deps, place, input, link)
-  if (link.state === 'proposed') await withdrawRequest(tx, linkSubject, id)
+  if (link.state === 'proposed') await withdrawRequest(tx, referralSubject, id)
   await serviceLinks.change(tx, link, letter, 'corrected')
   return submitOrSaveDraft(tx, deps, id, input, copies)
 }
@@ -220,12 +241,12 @@ export async function correctLinkLetter(tx: Tx, deps: Deps, id: string, version:
  * Refers a matter that an agency returned as outside its remit to another agency.
  * @returns the new referral's ID
  */
-export async function forwardReturnedLink(
+export async function forwardReturnedReferral(
   tx: Tx,
   deps: Deps,
   id: string,
   version: number,
-  input: LinkLetterInput,
+  input: ReferralLetterInput,
 ): Promise<string> {
   const {link, origin, others} = await lockForChange(tx, id, version, ({state}) => state === 'not-ours')
   const {copies, ...letter} = await buildLetterColumns(tx, deps, {origin, others: [...others, link]}, input)
@@ -245,10 +266,10 @@ export async function forwardReturnedLink(
  * Allocates the next letter number when none was entered. This happens at signing, so that drafts do not use up
  * numbers.
  */
-async function allocateLetterNumber(tx: Tx, {unitId}: LinkTable, on: Day) {
+async function allocateLetterNumber(tx: Tx, {unitId}: ReferralTable, on: Day) {
   await lockProvince(tx.db, unitId)
   const year = yearOf(on) + buddhistOffset
-  const number = await nextLinkNumber(tx.db, unitId, year)
+  const number = await nextReferralNumber(tx.db, unitId, year)
   return {year, number, letter: `${await letterPrefix(tx.db, tx.today)} (ศดธ.)/${number}`}
 }
 
@@ -256,23 +277,23 @@ async function allocateLetterNumber(tx: Tx, {unitId}: LinkTable, on: Day) {
  * Applies the outcome of a letter's approval request. An approved letter is numbered and marked as sent, and any other
  * letter becomes a draft again.
  */
-export async function applyLinkLetterDecision(
+export async function applyReferralLetterDecision(
   tx: Tx,
   id: string,
   {state, on, signature, letter}: ApprovalResult,
   deps: Deps,
 ): Promise<void> {
-  const {link} = await lockLink(tx, id)
+  const {link} = await lockReferral(tx, id)
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
   if (state !== 'approved') return serviceLinks.change(tx, link, {state: 'returned'}, 'returned')
-  const sent = buildSentLinkColumns(on, await loadLinkDeadlines(deps, tx.db))
+  const sent = buildSentReferralColumns(on, await loadReferralDeadlines(deps, tx.db))
   const signed = {
     ...(letter ? {letter} : await allocateLetterNumber(tx, link, on)),
     signature: JSON.stringify(signature),
   }
   await serviceLinks.change(tx, link, {...sent, ...signed}, 'sent')
   await refreshMatterState(tx, link.matterId)
-  await reassignClosedAgencyLinks(tx)
+  await reassignClosedAgencyReferrals(tx)
 }
 
 /**
@@ -284,7 +305,7 @@ export async function listEnclosableFiles(db: Reader, {id, joinedToId}: MatterTa
   const withdrawn = pluckIds(await listMatterNotesByKind(db, ids, ['mistaken']))
   const files = []
   for (const each of ids) files.push(...(await listMatterFiles(db, each)))
-  return files.filter(({subject, subjectId}) => subject !== linkEnclosureSubject && !withdrawn.includes(subjectId))
+  return files.filter(({subject, subjectId}) => subject !== referralEnclosureSubject && !withdrawn.includes(subjectId))
 }
 
 /** Whether any petitioner of the matter has not consented to being identified to an agency. */
@@ -299,28 +320,28 @@ async function prepareEnclosures(
   db: Deps['db'],
   keys: Keys,
   origin: MatterTable,
-  {fileIds = [], filesChecked}: Partial<LinkLetterInput>,
+  {fileIds = [], filesChecked}: Partial<ReferralLetterInput>,
 ) {
   const problems: Problem[] = []
   if (fileIds.length === 0) return {copies: [], problems}
   const chosen = (await listEnclosableFiles(db, origin)).filter(({id}) => fileIds.includes(id))
   const cleaned = await cleanUploads(await Array.fromAsync(readFilesAsUploads({db, keys}, chosen)))
   const copies = chosen.flatMap((original, at) => (cleaned[at] ? {...cleaned[at], original} : []))
-  if (chosen.length < new Set(fileIds).size) problems.push(problemAt('fileIds', 'form.choiceUnknown'))
+  if (chosen.length < new Set(fileIds).size) problems.push(buildFieldError('fileIds', 'form.choiceUnknown'))
   if (!(await hasUndisclosedPetitioner(db, keys, origin))) return {copies, problems}
   const names = copies.flatMap(({isClean, original}) => (isClean ? [] : readFileName({keys}, original))).join(', ')
-  if (names) problems.push(problemAt('fileIds', 'link.problem.unclean', {names}))
-  if (!filesChecked) problems.push(problemAt('filesChecked', 'link.problem.filesUnchecked'))
+  if (names) problems.push(buildFieldError('fileIds', 'link.problem.unclean', {names}))
+  if (!filesChecked) problems.push(buildFieldError('filesChecked', 'link.problem.filesUnchecked'))
   return {copies, problems}
 }
 
 type Copies = Awaited<ReturnType<typeof prepareEnclosures>>['copies']
 
 /** Replaces the enclosed files of an unsigned referral. The caller must have locked the referral. */
-async function replaceEnclosures(tx: Tx, {keys}: Deps, link: LinkTable, copies: Copies): Promise<void> {
+async function replaceEnclosures(tx: Tx, {keys}: Deps, link: ReferralTable, copies: Copies): Promise<void> {
   if (copies.length === 0 && link.enclosedFiles === null) return
-  for (const {id} of await filesOfRecord(tx.db, linkEnclosureSubject, link.id)) await removeFile(tx, id)
-  const owner = {subject: linkEnclosureSubject, subjectId: link.id, unitId: link.unitId, sealWith: keys}
+  for (const {id} of await filesOfRecord(tx.db, referralEnclosureSubject, link.id)) await removeFile(tx, id)
+  const owner = {subject: referralEnclosureSubject, subjectId: link.id, unitId: link.unitId, sealWith: keys}
   const ids: Record<string, string> = {}
   for (const {name, bytes, original} of copies)
     ids[original.id] = await storeFile(tx, {...owner, name, bytes, mediaType: original.mediaType})

@@ -9,32 +9,38 @@ import {listMatterBars} from '../concern/concern.store.ts'
 import {findPetitionerMentions} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {loadOriginMatter, serviceLinks} from './link.store.ts'
-import {isLinkWithAgency, linkDocumentType, linkEnclosureSubject, linkPath, linkSubject} from './link.ts'
-import {hasRedactedLinkWording} from './redaction.ts'
+import {
+  isReferralWithAgency,
+  referralDocumentType,
+  referralEnclosureSubject,
+  referralPath,
+  referralSubject,
+} from './link.ts'
+import {hasRedactedReferralWording} from './redaction.ts'
 
 const thai = translator('th')
 
-export const linkMail: DispatchSource = {
+export const referralMail: DispatchSource = {
   async papers(deps, {ability}, id) {
     const {db, keys} = deps
     const link = await serviceLinks.one(db, ability, id)
-    if (!link?.sentOn || !can(ability, 'edit', linkSubject, link)) return []
+    if (!link?.sentOn || !can(ability, 'edit', referralSubject, link)) return []
     const label = thai('dispatch.paper.link', {letter: link.letter ?? ''})
     const document: OutgoingDocument = {
       name: 'letter',
       label,
-      edition: await findLastEditionNumber(db, linkDocumentType, id),
+      edition: await findLastEditionNumber(db, referralDocumentType, id),
       unitId: link.unitId,
-      back: linkPath(id),
+      back: referralPath(id),
       secret: (await listMatterBars(db, link.matterId)).length > 0,
-      over: !isLinkWithAgency(link) || (await hasRedactedLinkWording(db, id)),
+      over: !isReferralWithAgency(link) || (await hasRedactedReferralWording(db, id)),
       help: 'dispatch.help.link',
       recipients: async () =>
         link.agencyId === null
           ? [{name: link.agencyName, accountId: null}]
           : listRecipientsByRole(deps, ['centre-contact', 'unit-head'], link.agencyId),
       async contentFor(reader) {
-        if (reader && !can(reader, 'open', linkSubject, link)) return null
+        if (reader && !can(reader, 'open', referralSubject, link)) return null
         // Check the text for names again, because the petitioner may have been entered or corrected after the letter
         // was written.
         const origin = await loadOriginMatter(db, link)
@@ -47,9 +53,9 @@ export const linkMail: DispatchSource = {
           spot: safe(link.spot ?? ''),
           enclosures: safe(link.enclosures ?? ''),
         }
-        const letter = await loadIssuedEnclosure(deps, linkDocumentType, id, {fill})
-        const files = await filesOfRecord(db, linkEnclosureSubject, id)
-        return {subject: label, enclosures: [{...letter, title: label}], files, href: linkPath(id)}
+        const letter = await loadIssuedEnclosure(deps, referralDocumentType, id, {fill})
+        const files = await filesOfRecord(db, referralEnclosureSubject, id)
+        return {subject: label, enclosures: [{...letter, title: label}], files, href: referralPath(id)}
       },
     }
     return document.edition > 0 ? [document] : []

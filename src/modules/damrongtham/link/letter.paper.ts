@@ -6,20 +6,20 @@ import {type Caller, type Deps, type Office, type Reader, translator} from '#cor
 import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
-  delegatedSignature,
+  findDelegatedLetterSignature,
   findOfficeHolderName,
   formatOfficePosition,
   formatSignerNameLine,
   listRecordDecisions,
   loadOfficeNames,
-  parseFrozenNames,
+  parseNamesAtSubmission,
   type RouteTemplate,
 } from '#services/approvals'
 import {
-  type Authorship,
   applyWording,
+  type DocumentAuthorAccess,
   type DocumentTemplate,
-  fillModelPassages,
+  fillRestrictedPassagesInModel,
   loadLastEditionModel,
   markWithheld,
   readSignatureLines,
@@ -29,32 +29,32 @@ import {
 } from '#services/documents'
 import {bangkokDateTime, bangkokDay, type Day, formatDay} from '#thai'
 import {listMatterBars, listMatterParties} from '../concern/concern.store.ts'
-import {listMatterScanReaders, requireMatterAuthor} from '../letters/authorship.ts'
+import {listMatterScanReaders, requireMatterLetterEditor} from '../letters/authorship.ts'
 import {lastWordingId} from '../letters/letters.store.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {loadLinkDeadlines} from './clock.ts'
+import {loadReferralDeadlines} from './clock.ts'
 import {hasRevealedInformant, informantFieldNames, loadInformantDetails} from './informant.ts'
-import {applyLinkLetterDecision, resubmitLinkLetter} from './letter.actions.ts'
+import {applyReferralLetterDecision, resubmitReferralLetter} from './letter.actions.ts'
 import {loadAgencyHeadTitle} from './letter.ts'
 import {
-  buildLinkLetterBody,
-  buildLinkMemorandumBody,
-  buildLinkReminderBody,
-  linkWordingKinds,
+  buildReferralLetterBody,
+  buildReferralMemorandumBody,
+  buildReferralReminderBody,
+  referralWordingKinds,
 } from './letter.wording.ts'
-import {linkById, linkEntryById, listLinkEntries, loadOriginMatter, serviceLinks} from './link.store.ts'
+import {listReferralEntries, loadOriginMatter, referralById, referralEntryById, serviceLinks} from './link.store.ts'
 import {
   disclosesInformant,
-  isImportedLink,
-  linkDocumentType,
-  linkPath,
-  linkPlaceholderValues,
-  linkSubject,
+  isImportedReferral,
   parseEnclosedFileIds,
+  referralDocumentType,
+  referralPath,
+  referralPlaceholderValues,
+  referralSubject,
 } from './link.ts'
-import {linkRemarksPolicy} from './remarks.ts'
+import {referralRemarksPolicy} from './remarks.ts'
 import {buildMatterSignature, resolveMatterSigner} from './signer.ts'
-import type {LinkTable} from './tables.ts'
+import type {ReferralTable} from './tables.ts'
 
 const thai = translator('th')
 const longDay = (day: Day) => formatDay(day, 'th', 'long')
@@ -63,8 +63,8 @@ const longDay = (day: Day) => formatDay(day, 'th', 'long')
  * Builds the signature lines of a referral letter. The signer signs for the governor only under a recorded delegation,
  * and otherwise in their own position.
  */
-export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
-  const letter = {unitId: link.unitId, day: link.sentOn ?? deps.clock.today(), matter: linkDocumentType}
+export async function buildReferralSignatureLines(deps: Deps, db: Reader, link: ReferralTable) {
+  const letter = {unitId: link.unitId, day: link.sentOn ?? deps.clock.today(), matter: referralDocumentType}
   const {office, isSecret, concernsGovernor} = await resolveMatterSigner(db, link.matterId, letter.day)
   async function ownLines(): Promise<string[]> {
     if (link.signature) return readSignatureLines(link.signature)
@@ -74,7 +74,7 @@ export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
   }
   const lines = await ownLines()
   if (!office || office === 'governor' || concernsGovernor) return {lines, lacksDelegation: false}
-  const delegated = await delegatedSignature(deps, db, office, letter)
+  const delegated = await findDelegatedLetterSignature(deps, db, office, letter)
   const isDelegate = delegated !== null && delegated.signature[0] === lines[0]
   return {lines: isDelegate ? delegated.signature : lines, lacksDelegation: delegated === null}
 }
@@ -83,25 +83,31 @@ export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
  * Checks that the caller may edit a referral, and returns the rules for editing its letter's wording.
  * @throws Refusal not-found, forbidden
  */
-export async function requireLinkAuthor(deps: Deps, db: Reader, caller: Caller, id: string): Promise<Authorship> {
+export async function requireReferralLetterEditor(
+  deps: Deps,
+  db: Reader,
+  caller: Caller,
+  id: string,
+): Promise<DocumentAuthorAccess> {
   const link = await serviceLinks.require(db, caller.ability, id, 'edit')
   return {
-    ...(await requireMatterAuthor(deps, db, caller, link.originId)),
-    record: {subject: linkSubject, subjectId: id, unitId: link.unitId},
-    href: linkPath(id),
+    ...(await requireMatterLetterEditor(deps, db, caller, link.originId)),
+    record: {subject: referralSubject, subjectId: id, unitId: link.unitId},
+    href: referralPath(id),
     stage: link.state === 'returned' ? 'draft' : 'frozen',
-    fill: linkPlaceholderValues(link),
+    fill: referralPlaceholderValues(link),
   }
 }
 
-const letterWordingId = (db: Reader, link: LinkTable) => lastWordingId(db, Object.values(linkWordingKinds), link)
+const letterWordingId = (db: Reader, link: ReferralTable) =>
+  lastWordingId(db, Object.values(referralWordingKinds), link)
 
-async function buildLetterFrame(deps: Deps, db: Reader, link: LinkTable, signature: string[]) {
+async function buildLetterFrame(deps: Deps, db: Reader, link: ReferralTable, signature: string[]) {
   const names = await loadOfficeNames(deps, db, link.unitId)
   const {isSecret, concernsGovernor} = await resolveMatterSigner(db, link.matterId, deps.clock.today())
   return {
     crumbs: [],
-    back: linkPath(link.id),
+    back: referralPath(link.id),
     office: names.office,
     province: names.office.replace(/^สำนักงาน/, ''),
     // Without a delegation, the Chief of the Provincial Office can sign only in the name of that office, not of the
@@ -115,17 +121,17 @@ async function buildLetterFrame(deps: Deps, db: Reader, link: LinkTable, signatu
   }
 }
 
-async function drawLetter(deps: Deps, db: Reader, link: LinkTable) {
+async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
   const origin = await loadOriginMatter(db, link)
-  const [request] = link.state === 'returned' ? [] : await listRecordDecisions(db, linkSubject, link.id)
-  const wordingId = request ? parseFrozenNames(request)?.letterWording : await letterWordingId(db, link)
+  const [request] = link.state === 'returned' ? [] : await listRecordDecisions(db, referralSubject, link.id)
+  const wordingId = request ? parseNamesAtSubmission(request)?.letterWording : await letterWordingId(db, link)
   const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
   const hour = isSameDay ? ` เวลา ${bangkokDateTime(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
-  const frame = await buildLetterFrame(deps, db, link, (await linkSignature(deps, db, link)).lines)
+  const frame = await buildLetterFrame(deps, db, link, (await buildReferralSignatureLines(deps, db, link)).lines)
   const model = {
     ...frame,
     // A letter submitted under an earlier release keeps the letterhead that its signer saw.
-    isOfficeLetter: frame.isOfficeLetter && (!request || parseFrozenNames(request)?.draftCode !== undefined),
+    isOfficeLetter: frame.isOfficeLetter && (!request || parseNamesAtSubmission(request)?.draftCode !== undefined),
     title: markWithheld('title', ''),
     letter: link.letter,
     date: link.sentOn && longDay(link.sentOn),
@@ -138,10 +144,10 @@ async function drawLetter(deps: Deps, db: Reader, link: LinkTable) {
     informant: disclosesInformant(link, origin)
       ? informantFieldNames.map((at) => ({label: thai(`link.of.${at}`), value: markWithheld(at, '')}))
       : null,
-    days: (await loadLinkDeadlines(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
+    days: (await loadReferralDeadlines(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
     draft: link.sentOn === null ? calculateDraftCode(link, wordingId) : null,
   }
-  const {document, wording} = buildLinkLetterBody(link.unitId, model)
+  const {document, wording} = buildReferralLetterBody(link.unitId, model)
   return {model: {...model, document: toDocumentView(document)}, wording, requestId: request?.id, named: []}
 }
 
@@ -149,19 +155,19 @@ async function drawLetter(deps: Deps, db: Reader, link: LinkTable) {
  * The template of the referral letter. The archived copy has only placeholders for the informant's encrypted details
  * and for the officer's text. That text is stored on the referral, where only a redaction can change it after signing.
  */
-export const linkLetterTemplate: DocumentTemplate = {
-  name: linkDocumentType,
+export const referralLetterTemplate: DocumentTemplate = {
+  name: referralDocumentType,
   view: 'damrongtham/link/letter',
   async draw(deps, db, id) {
-    const link = await linkById(db, id)
+    const link = await referralById(db, id)
     return link ? drawLetter(deps, db, link) : null
   },
-  requireAuthor: requireLinkAuthor,
+  requireAuthor: requireReferralLetterEditor,
   hasPrivateScan: true,
   hasReplaceableNumber: true,
   // Imported lazily to avoid a cycle, because the numbering actions import this template.
   recordNumber: async (tx, deps, id, numbered): Promise<void> =>
-    (await import('./numbering.actions.ts')).renumberLinkLetter(tx, deps, id, numbered),
+    (await import('./numbering.actions.ts')).renumberReferralLetter(tx, deps, id, numbered),
   unkept: async () => [],
 }
 
@@ -170,18 +176,18 @@ export const linkLetterTemplate: DocumentTemplate = {
  * of its entry in the referral's log. A nightly job issues reminders, so staff edit the wording beforehand; passing the
  * referral's ID selects that upcoming reminder. The referral's title is inserted at display time.
  */
-export const linkReminderTemplate: DocumentTemplate = {
+export const referralReminderTemplate: DocumentTemplate = {
   name: 'link-reminder',
   view: 'damrongtham/link/reminder',
   async draw(deps, db, id) {
-    const entry = await linkEntryById(db, id)
-    const link = await linkById(db, entry?.linkId ?? id)
+    const entry = await referralEntryById(db, id)
+    const link = await referralById(db, entry?.linkId ?? id)
     if (!link?.sentOn) return null
-    const earlier = (await listLinkEntries(db, [link.id])).filter((each) => !entry || each.id < id)
+    const earlier = (await listReferralEntries(db, [link.id])).filter((each) => !entry || each.id < id)
     const nextNumber = earlier.filter(({kind}) => kind === 'reminder').length + 1
     const {nth, onDay, dueOn, letter} = entry ?? {...link, nth: nextNumber, onDay: deps.clock.today(), letter: null}
     const moved = earlier.find(({kind}) => kind === 'moved')
-    const signed = {unitId: link.unitId, day: onDay, matter: linkDocumentType}
+    const signed = {unitId: link.unitId, day: onDay, matter: referralDocumentType}
     const {signature} = await buildMatterSignature(deps, db, link.matterId, signed)
     const addressee = moved?.agencyId ? await loadAgencyHeadTitle(deps, db, moved.agencyId) : link.addressee
     const model = {
@@ -191,26 +197,26 @@ export const linkReminderTemplate: DocumentTemplate = {
       date: entry ? longDay(onDay) : null,
       about: markWithheld('title', ''),
       refersToOffice:
-        (await loadLastEditionModel<{isOfficeLetter?: boolean}>(db, linkDocumentType, link.id))?.isOfficeLetter ??
+        (await loadLastEditionModel<{isOfficeLetter?: boolean}>(db, referralDocumentType, link.id))?.isOfficeLetter ??
         false,
       refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn)}`,
       due: longDay(dueOn ?? onDay),
     }
-    const {document, wording} = buildLinkReminderBody(link.unitId, model)
+    const {document, wording} = buildReferralReminderBody(link.unitId, model)
     const drawn = {model: {...model, document: toDocumentView(document)}, wording, named: []}
     if (!entry) return drawn
     return {...(await applyWording(db, 'link-reminder', link.id, {...drawn, requestId: id})), wording: undefined}
   },
   async requireAuthor(deps, db, caller, id) {
-    const entry = await linkEntryById(db, id)
-    const author = await requireLinkAuthor(deps, db, caller, entry?.linkId ?? id)
-    const isNext = (await linkById(db, id))?.state === 'sent'
+    const entry = await referralEntryById(db, id)
+    const author = await requireReferralLetterEditor(deps, db, caller, entry?.linkId ?? id)
+    const isNext = (await referralById(db, id))?.state === 'sent'
     return {...author, href: `${author.href}/reminders/${entry?.nth ?? 'next'}`, stage: isNext ? 'draft' : 'frozen'}
   },
   hasPrivateScan: true,
   hasReplaceableNumber: true,
   recordNumber: async (tx, deps, id, numbered): Promise<void> =>
-    (await import('./numbering.actions.ts')).renumberLinkReminder(tx, deps, id, numbered),
+    (await import('./numbering.actions.ts')).renumberReferralReminder(tx, deps, id, numbered),
   unkept: unarchivedDocumentsQuery('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
 }
 
@@ -218,7 +224,7 @@ export const linkReminderTemplate: DocumentTemplate = {
  * Builds the view model of a referral letter or reminder from its current record, with the office's custom wording
  * applied.
  */
-export async function buildRewordedLinkModel(deps: Deps, template: DocumentTemplate, id: string) {
+export async function buildRewordedReferralModel(deps: Deps, template: DocumentTemplate, id: string) {
   return (await applyWording(deps.db, template.name, id, orNotFound(await template.draw(deps, deps.db, id)))).model
 }
 
@@ -226,16 +232,19 @@ export async function buildRewordedLinkModel(deps: Deps, template: DocumentTempl
  * Returns the letter's body, without the informant, for the signer to read on screen. Returns null unless the office
  * has customised the wording.
  */
-export async function findRewordedLinkBody(deps: Deps, link: LinkTable) {
-  if (isImportedLink(link) || !(await letterWordingId(deps.db, link))) return null
+export async function findRewordedReferralBody(deps: Deps, link: ReferralTable) {
+  if (isImportedReferral(link) || !(await letterWordingId(deps.db, link))) return null
   const model = redactModelPassages(
-    fillModelPassages(await buildRewordedLinkModel(deps, linkLetterTemplate, link.id), linkPlaceholderValues(link)),
+    fillRestrictedPassagesInModel(
+      await buildRewordedReferralModel(deps, referralLetterTemplate, link.id),
+      referralPlaceholderValues(link),
+    ),
     () => false,
   )
   return 'document' in model ? model.document : null
 }
 
-function formatEnclosureLine(link: LinkTable): string | null {
+function formatEnclosureLine(link: ReferralTable): string | null {
   const {length} = parseEnclosedFileIds(link)
   const parts = [
     link.enclosures && markWithheld('enclosures', ''),
@@ -249,7 +258,7 @@ function formatEnclosureLine(link: LinkTable): string | null {
  * are any, so that already submitted letters without enclosures keep their codes.
  */
 const calculateDraftCode = (
-  {addressee, asked, title, what, spot, soFar, informant, enclosures, enclosedFiles}: LinkTable,
+  {addressee, asked, title, what, spot, soFar, informant, enclosures, enclosedFiles}: ReferralTable,
   wordingId = '',
 ): string =>
   hash(
@@ -274,13 +283,13 @@ const routeTo = (office: Office): RouteTemplate => ({
  * letter's subject, addressee and text are shown only to users who can currently read the letter. They are omitted for
  * a confidential letter, because the covering memorandum is not marked confidential.
  */
-export const linkApprovalKind: ApprovalKind = {
+export const referralApprovalKind: ApprovalKind = {
   label: 'link.one',
-  subject: linkSubject,
+  subject: referralSubject,
   routes: [routeTo('head-of-office'), routeTo('deputy-governor'), routeTo('governor')],
-  href: linkPath,
+  href: referralPath,
   async draw(db, id, frozen) {
-    const link = await linkById(db, id)
+    const link = await referralById(db, id)
     if (!link) return null
     const reference = matterNumber(await loadOriginMatter(db, link))
     const isSecret = (await listMatterBars(db, link.matterId)).length > 0
@@ -290,7 +299,7 @@ export const linkApprovalKind: ApprovalKind = {
     const mark = calculateDraftCode(link, letterWording)
     const draftCode = frozen ? frozen.draftCode : mark
     return {
-      ...buildLinkMemorandumBody(
+      ...buildReferralMemorandumBody(
         link.unitId,
         {reference, mark, toSign: isSecret ? secret : ordinary},
         draftCode === undefined,
@@ -302,11 +311,11 @@ export const linkApprovalKind: ApprovalKind = {
       ...(letterWording !== undefined && {names: {letterWording, ...(draftCode !== undefined && {draftCode})}}),
     }
   },
-  requireAuthor: requireLinkAuthor,
+  requireAuthor: requireReferralLetterEditor,
   async particulars(db, ability, {id, subjectId}) {
     const link = await serviceLinks.one(db, ability, subjectId)
-    const [last] = await listRecordDecisions(db, linkSubject, subjectId)
-    if (!link || last?.id !== id || !parseFrozenNames(last)?.draftCode) return []
+    const [last] = await listRecordDecisions(db, referralSubject, subjectId)
+    if (!link || last?.id !== id || !parseNamesAtSubmission(last)?.draftCode) return []
     // Unless the request is open or approved, the letter may have been rewritten since it was submitted.
     if (!['open', 'approved'].includes(last.state) || (await listMatterBars(db, link.matterId)).length > 0) return []
     return [{kind: 'text', text: `ร่างหนังสือดังกล่าวมีถึง${link.addressee} เรื่อง ${link.title}`}]
@@ -315,22 +324,25 @@ export const linkApprovalKind: ApprovalKind = {
     const link = await serviceLinks.one(db, caller.ability, id)
     if (!link || (await listMatterBars(db, link.matterId)).length > 0) return null
     const drawn = await drawLetter(deps, db, {...link, signature: JSON.stringify(signature)})
-    const {model} = await applyWording(db, linkDocumentType, id, drawn)
+    const {model} = await applyWording(db, referralDocumentType, id, drawn)
     const informant = (await hasRevealedInformant(deps, caller, link)) ? await loadInformantDetails(deps, link) : {}
     return {
-      view: linkLetterTemplate.view,
-      model: redactModelPassages(fillModelPassages(model, {...informant, ...linkPlaceholderValues(link)}), () => false),
+      view: referralLetterTemplate.view,
+      model: redactModelPassages(
+        fillRestrictedPassagesInModel(model, {...informant, ...referralPlaceholderValues(link)}),
+        () => false,
+      ),
     }
   },
   async scanReaders(deps, ability, id) {
     const link = await serviceLinks.one(deps.db, ability, id)
     return link ? listMatterScanReaders(deps, ability, await loadOriginMatter(deps.db, link)) : []
   },
-  remarks: linkRemarksPolicy,
+  remarks: referralRemarksPolicy,
   async drifted(deps, db, {subjectId, names, proposedOn}, on) {
-    const link = await linkById(db, subjectId)
+    const link = await referralById(db, subjectId)
     const isChanged = link && names?.draftCode && names.draftCode !== calculateDraftCode(link, names.letterWording)
-    const {days} = await loadLinkDeadlines(deps, db)
+    const {days} = await loadReferralDeadlines(deps, db)
     const values = {was: days(proposedOn), now: days(on)}
     return [
       ...(isChanged ? [{key: 'link.changedSinceProposal'}] : []),
@@ -338,11 +350,11 @@ export const linkApprovalKind: ApprovalKind = {
     ]
   },
   async earliestDay(db, id) {
-    const link = await linkById(db, id)
+    const link = await referralById(db, id)
     return link && (await loadOriginMatter(db, link)).receivedOn
   },
-  propose: resubmitLinkLetter,
-  printed: linkLetterTemplate,
-  stake: async ({db}, id) => ({concerned: await listMatterParties(db, (await linkById(db, id))?.matterId ?? '')}),
-  ended: applyLinkLetterDecision,
+  propose: resubmitReferralLetter,
+  printed: referralLetterTemplate,
+  stake: async ({db}, id) => ({concerned: await listMatterParties(db, (await referralById(db, id))?.matterId ?? '')}),
+  ended: applyReferralLetterDecision,
 }

@@ -10,40 +10,40 @@ import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {
-  correctLinkLetter,
-  forwardReturnedLink,
+  correctReferralLetter,
+  forwardReturnedReferral,
   hasUndisclosedPetitioner,
   listEnclosableFiles,
-  proposeLinkLetter,
-  validateLinkLetter,
+  proposeReferralLetter,
+  validateReferralLetter,
 } from './letter.actions.ts'
 import {listRecipientAgencies} from './letter.ts'
-import {agencyOptions, type LinkLetterInput, linkLetterFields} from './link.fields.ts'
-import {listLinkEntries, listMatterLinks, loadOriginMatter} from './link.store.ts'
+import {agencyOptions, type ReferralLetterInput, referralLetterFields} from './link.fields.ts'
+import {listMatterReferrals, listReferralEntries, loadOriginMatter} from './link.store.ts'
 import {
   canNamePetitioner,
   canReferMatter,
-  isDraftLink,
-  isImportedLink,
-  linkPath,
-  linkSubject,
-  newLinkPath,
+  isDraftReferral,
+  isImportedReferral,
+  newReferralPath,
   parseEnclosedFileIds,
+  referralPath,
+  referralSubject,
 } from './link.ts'
-import {linkCrumbs, requireServiceLink} from './load.ts'
+import {referralCrumbs, requireServiceLink} from './load.ts'
 import {resolveMatterSigner} from './signer.ts'
-import type {LinkEntryTable, LinkTable} from './tables.ts'
+import type {ReferralEntryTable, ReferralTable} from './tables.ts'
 
 /** The records that the letter form works on. `link` is the referral being corrected or forwarded. */
-type LetterFormContext = {origin: MatterTable; link?: LinkTable}
+type LetterFormContext = {origin: MatterTable; link?: ReferralTable}
 
-export function linkLetterRoutes(router: Routes, deps: Deps): void {
+export function referralLetterRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
-  const back = ({origin, link}: LetterFormContext) => (link ? linkPath(link.id) : matterPath(origin.id))
+  const back = ({origin, link}: LetterFormContext) => (link ? referralPath(link.id) : matterPath(origin.id))
   const form = formGroup<LetterFormContext>(router, deps, {
     messages: 'link',
     flashOf: () => 'link.said.saved',
-    above: ({origin, link}, t) => (link ? linkCrumbs(link, t) : matterCrumbs(origin, t)),
+    above: ({origin, link}, t) => (link ? referralCrumbs(link, t) : matterCrumbs(origin, t)),
     back,
   })
   const ofMatter = async (ctx: Ctx) => ({origin: await requireMatter(ctx, deps, 'edit')})
@@ -51,19 +51,27 @@ export function linkLetterRoutes(router: Routes, deps: Deps): void {
     const link = await requireServiceLink(ctx, deps, 'edit')
     return {link, origin: await loadOriginMatter(db, link)}
   }
-  const paths = {new: newLinkPath(':id'), correct: `${linkPath(':id')}/correct`, on: `${linkPath(':id')}/on`}
+  const paths = {
+    new: newReferralPath(':id'),
+    correct: `${referralPath(':id')}/correct`,
+    on: `${referralPath(':id')}/on`,
+  }
 
   const shared = (name: keyof typeof paths) => ({
     path: paths[name],
     elsewhere(occasion: LetterFormContext) {
       const {origin, link} = occasion
-      const isPossible = !link ? canReferMatter(origin) : name === 'on' ? link.state === 'not-ours' : isDraftLink(link)
+      const isPossible = !link
+        ? canReferMatter(origin)
+        : name === 'on'
+          ? link.state === 'not-ours'
+          : isDraftReferral(link)
       return isPossible ? null : {location: back(occasion), flash: {key: 'link.problem.notNow'}}
     },
-    fields: linkLetterFields,
+    fields: referralLetterFields,
     async widgets({origin}: LetterFormContext, _: Translate, {method, state}: Ctx) {
       const options = agencyOptions(await listRecipientAgencies(db, origin.unitId, clock.today()))
-      const isHead = can(state.caller.ability, 'settle', linkSubject, {unitId: origin.unitId, hidden: 0})
+      const isHead = can(state.caller.ability, 'settle', referralSubject, {unitId: origin.unitId, hidden: 0})
       const files = (await listEnclosableFiles(db, origin)).map((file) => ({
         value: file.id,
         label: readFileName(deps, file),
@@ -90,28 +98,28 @@ export function linkLetterRoutes(router: Routes, deps: Deps): void {
       const lead = `${signer} ${t(`link.form.informant.${isDecided ? 'needed' : informant}`)}`
       return {title: t(`link.way.${name}`), lead, verb: t('link.form.submit')}
     },
-    async check(input: Partial<LinkLetterInput>, {origin, link}: LetterFormContext) {
+    async check(input: Partial<ReferralLetterInput>, {origin, link}: LetterFormContext) {
       if (!hasUnparsedField(input)) return []
-      const others = (await listMatterLinks(db, link?.matterId ?? origin.id)).filter(
+      const others = (await listMatterReferrals(db, link?.matterId ?? origin.id)).filter(
         ({id}) => name === 'on' || id !== link?.id,
       )
       const {agencyId = null, outside = null, title = '', what = '', spot = null, namesake} = input
       const letter = {...input, agencyId, outside, title, what, spot, namesake, needed: null}
-      return (await validateLinkLetter({db, today: clock.today()}, deps, {origin, others}, letter)).problems
+      return (await validateReferralLetter({db, today: clock.today()}, deps, {origin, others}, letter)).problems
     },
-    redirect: linkPath,
+    redirect: referralPath,
   })
   form('new', {
     ...shared('new'),
     load: ofMatter,
     async values({origin}) {
       // A letter to a further agency is prefilled with the text of the previous letter.
-      const last = (await listMatterLinks(db, origin.id)).findLast((link) => !isImportedLink(link))
+      const last = (await listMatterReferrals(db, origin.id)).findLast((link) => !isImportedReferral(link))
       return last
         ? letterTextValues(last)
         : {title: origin.title, what: origin.what, spot: formatMatterLocation(origin), soFar: 'not-yet'}
     },
-    run: (tx, {origin}, letter) => proposeLinkLetter(tx, deps, origin.id, letter),
+    run: (tx, {origin}, letter) => proposeReferralLetter(tx, deps, origin.id, letter),
     created: true,
   })
   form('correct', {
@@ -123,16 +131,16 @@ export function linkLetterRoutes(router: Routes, deps: Deps): void {
       addressee: link.addressee,
       asked: link.asked > link.exempt,
     }),
-    run: (tx, {link}, letter, {version}) => correctLinkLetter(tx, deps, link.id, version, letter),
+    run: (tx, {link}, letter, {version}) => correctReferralLetter(tx, deps, link.id, version, letter),
   })
   form('on', {
     ...shared('on'),
     load: ofLink,
     async values({link}) {
-      const returned = (await listLinkEntries(db, [link.id])).find(({kind}) => kind === 'not-ours')
+      const returned = (await listReferralEntries(db, [link.id])).find(({kind}) => kind === 'not-ours')
       return {...letterTextValues(link), ...(returned && recipientValues(returned))}
     },
-    run: (tx, {link}, letter, {version}) => forwardReturnedLink(tx, deps, link.id, version, letter),
+    run: (tx, {link}, letter, {version}) => forwardReturnedReferral(tx, deps, link.id, version, letter),
     created: true,
   })
 }
@@ -140,10 +148,10 @@ export function linkLetterRoutes(router: Routes, deps: Deps): void {
 const informantDisclosure = (origin: MatterTable) =>
   !canNamePetitioner(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
 
-function letterTextValues(link: LinkTable) {
+function letterTextValues(link: ReferralTable) {
   const {title, what, spot, soFar, enclosures} = link
   return {title, what, spot, soFar, enclosures, fileIds: parseEnclosedFileIds(link).map(([originalId]) => originalId)}
 }
 
-const recipientValues = ({agencyId, agencyName}: Pick<LinkEntryTable, 'agencyId' | 'agencyName'>) =>
+const recipientValues = ({agencyId, agencyName}: Pick<ReferralEntryTable, 'agencyId' | 'agencyName'>) =>
   agencyId === null ? {outside: agencyName} : {agencyId}

@@ -5,15 +5,15 @@ import type {Problem} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import type {Day} from '#thai'
-import type {LinkLetterInput} from './link.fields.ts'
+import type {ReferralLetterInput} from './link.fields.ts'
 
-export const linkRecipientUnitKinds = ['provincial-office', 'agency', 'district-office']
+export const referralRecipientUnitKinds = ['provincial-office', 'agency', 'district-office']
 
 export const listRecipientAgencies = async (db: Reader, provinceId: string, today: Day) =>
   [...(await loadUnitDirectoryOnDate(db)).values()].filter(
     (unit) =>
       unit.provinceId === provinceId &&
-      linkRecipientUnitKinds.includes(unit.kind) &&
+      referralRecipientUnitKinds.includes(unit.kind) &&
       (unit.closedOn === null || unit.closedOn > today),
   )
 type Agency = Awaited<ReturnType<typeof listRecipientAgencies>>[number]
@@ -29,9 +29,9 @@ export async function loadAgencyHeadTitle(deps: Deps, db: Reader, agencyId: stri
  * Resolves and validates the recipient: the selected agency, or an outside body entered by name. An entered name that
  * matches a registered agency resolves to that agency.
  */
-export function resolveLinkRecipient(
+export function resolveReferralRecipient(
   agencies: readonly Agency[],
-  {agencyId, outside}: Pick<LinkLetterInput, 'agencyId' | 'outside'>,
+  {agencyId, outside}: Pick<ReferralLetterInput, 'agencyId' | 'outside'>,
 ) {
   const agency = agencies.find(({id, name}) => (agencyId === null ? name === outside : id === agencyId))
   const problem = (field: string, key: string): Problem[] => [{field, message: {key}}]

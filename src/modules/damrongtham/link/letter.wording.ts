@@ -1,8 +1,8 @@
 // The default wording of the Service Link letter, its reminder and its memorandum.
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 
 /** The wording keys for a letter that gives an order and for a letter that requests cooperation. */
-export const linkWordingKinds = {ordered: 'service-link', asked: 'service-link-asked'}
+export const referralWordingKinds = {ordered: 'service-link', asked: 'service-link-asked'}
 
 type Frame = {province: string; asked: boolean; answerTo: string}
 
@@ -24,7 +24,7 @@ type LetterFacts = Record<'reference' | 'received' | 'what' | 'soFar', string> &
   days: number
 }
 
-export function buildLinkLetterBody(unitId: string, letter: Frame & LetterFacts) {
+export function buildReferralLetterBody(unitId: string, letter: Frame & LetterFacts) {
   const {province, asked, spot, informant} = letter
   const parts = {
     '1. วันเวลาที่รับเรื่อง': letter.received,
@@ -33,8 +33,8 @@ export function buildLinkLetterBody(unitId: string, letter: Frame & LetterFacts)
     '4. การดำเนินการเบื้องต้น': letter.soFar,
     '5. ผู้แจ้ง': informant?.map(({label, value}) => `${label} ${value}`).join(' ') ?? '-',
   }
-  return shippedBody({
-    kind: asked ? linkWordingKinds.asked : linkWordingKinds.ordered,
+  return buildBodyFromStandardWording({
+    kind: asked ? referralWordingKinds.asked : referralWordingKinds.ordered,
     unitId,
     shipped: asked ? askingLetter : orderingLetter,
     required: {
@@ -59,8 +59,8 @@ const askingReminder = `
   ${noAnswerYet}
   จึงเรียนมาเพื่อโปรดพิจารณา และขอความอนุเคราะห์แจ้งผลหรือความคืบหน้าให้{ผู้รับรายงานผล}ทราบ จะขอบคุณยิ่ง`
 
-export const buildLinkReminderBody = (unitId: string, reminder: Frame & {about: string; due: string}) =>
-  shippedBody({
+export const buildReferralReminderBody = (unitId: string, reminder: Frame & {about: string; due: string}) =>
+  buildBodyFromStandardWording({
     kind: reminder.asked ? 'link-reminder-asked' : 'link-reminder',
     unitId,
     shipped: reminder.asked ? askingReminder : orderingReminder,
@@ -80,12 +80,12 @@ const earlierRequestText = `
   ศูนย์ดำรงธรรมจังหวัดได้จัดทำหนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ {เลขที่เรื่อง} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง {รหัสร่าง})
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
 
-export const buildLinkMemorandumBody = (
+export const buildReferralMemorandumBody = (
   unitId: string,
   {reference, mark, toSign}: Record<'reference' | 'mark' | 'toSign', string>,
   isEarlier: boolean,
 ) =>
-  shippedBody({
+  buildBodyFromStandardWording({
     kind: 'service-link-request',
     unitId,
     shipped: isEarlier ? earlierRequestText : requestText,

@@ -12,7 +12,7 @@ const recipientFields = {
 export const agencyOptions = (agencies: readonly {id: string; name: string}[]) =>
   agencies.map(({id, name}) => ({value: id, label: name}))
 
-export const linkLetterFields = {
+export const referralLetterFields = {
   ...recipientFields,
   addressee: field.text(240, {help: 'link.form.addresseeHelp', optional: true}),
   asked: field.checkbox({help: 'link.form.askedHelp'}),
@@ -32,12 +32,12 @@ export const linkLetterFields = {
  * The input of the referral letter form. `namesake` confirms that a partial match with a petitioner's name in the text
  * refers to someone else or is an ordinary word.
  */
-export type LinkLetterInput = Omit<Input<typeof linkLetterFields>, OptionalLetterField> &
-  Partial<Pick<Input<typeof linkLetterFields>, OptionalLetterField>>
+export type ReferralLetterInput = Omit<Input<typeof referralLetterFields>, OptionalLetterField> &
+  Partial<Pick<Input<typeof referralLetterFields>, OptionalLetterField>>
 type OptionalLetterField = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'proposedOn' | 'asDraft'
 
 /** All fields of a referral entry. Each type of entry shows a subset. */
-export const linkEntryFields = {
+export const referralEntryFields = {
   onDay: field.actDay({optional: true}),
   letter: field.text(100, {label: 'link.form.paperNumber', width: 'medium', optional: true}),
   words: field.textarea(8000, {optional: true}),
@@ -45,13 +45,13 @@ export const linkEntryFields = {
   dueOn: field.plannedDay({optional: true}),
   files: field.files({label: 'link.form.files'}),
 }
-export type LinkEntryInput = Omit<Input<typeof linkEntryFields>, 'files' | 'letter'> & {letter?: string | null}
+export type ReferralEntryInput = Omit<Input<typeof referralEntryFields>, 'files' | 'letter'> & {letter?: string | null}
 
-const {agencyId: _agencyId, outside: _outside, ...correctable} = linkEntryFields
+const {agencyId: _agencyId, outside: _outside, ...correctable} = referralEntryFields
 
-export const linkEntryCorrectionFields = {
+export const referralEntryCorrectionFields = {
   ...correctable,
   remove: idCheckboxesField('centreCorrection.removeFiles'),
   reason: correctionReason,
 }
-export type LinkEntryCorrectionInput = Input<typeof linkEntryCorrectionFields>
+export type ReferralEntryCorrectionInput = Input<typeof referralEntryCorrectionFields>

@@ -25,102 +25,116 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
-import {actDayWithin, optionalActDayWithin, plannedDayWithin} from '../counter/step.ts'
+import {buildFieldError} from '#web/fields'
+import {boundedActionDateField, boundedPlannedDateField, optionalBoundedActionDateField} from '../counter/step.ts'
 import {correctionPage, hasUnparsedField, titleAndButton} from '../desk/matter-form.ts'
-import {pictureWidgets, validatePictures} from '../field/pictures.ts'
+import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
 import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, isProtectedPetitioner} from '../matter/petitioner.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {loadLinkDeadlines} from './clock.ts'
-import {linkConsequences} from './consequences.ts'
-import {linkEntryCorrection, linkEntryWithdrawal, linkSignatureDateCorrection, recordLinkAct} from './entry.actions.ts'
+import {loadReferralDeadlines} from './clock.ts'
+import {describeReferralCorrectionEffects} from './consequences.ts'
 import {
-  canRecordLinkAct,
-  isLinkAct,
+  recordReferralEntry,
+  referralEntryCorrection,
+  referralEntryWithdrawal,
+  referralSignatureDateCorrection,
+} from './entry.actions.ts'
+import {
+  canRecordReferralEntry,
+  getReferralEntryPermissions,
   isRecordedForAgency,
-  linkActNames,
-  linkActs,
-  linkEntryPermissions,
+  isReferralEntryTypeName,
+  referralEntryTypeNames,
+  referralEntryTypes,
 } from './entry.ts'
 import {informantFieldNames} from './informant.ts'
-import {linkReminderTemplate} from './letter.paper.ts'
-import {linkLetterRoutes} from './letter.routes.ts'
+import {referralReminderTemplate} from './letter.paper.ts'
+import {referralLetterRoutes} from './letter.routes.ts'
 import {listRecipientAgencies} from './letter.ts'
-import {agencyOptions, linkEntryCorrectionFields, linkEntryFields} from './link.fields.ts'
+import {agencyOptions, referralEntryCorrectionFields, referralEntryFields} from './link.fields.ts'
 import {
-  buildLinkDateFacts,
-  buildLinkEntryItem,
-  buildLinkLetterModel,
-  buildLinkNotice,
-  isInternalLinkEntry,
-  linkEntryCorrectionPaths,
-  listLinkActions,
+  buildReferralDateDetails,
+  buildReferralEntryItem,
+  buildReferralLetterModel,
+  buildReferralNotice,
+  isInternalReferralEntry,
+  listReferralActions,
+  referralEntryCorrectionPaths,
 } from './link.page.ts'
-import {listLinkEntries, loadOriginMatter} from './link.store.ts'
-import {linkBadge, linkDocumentType, linkEntryPath, linkEntrySubject, linkPath, linkSubject, linksPath} from './link.ts'
-import {loadLinkListPage} from './list.routes.ts'
-import {linkCrumbs, requireServiceLink} from './load.ts'
-import {discloseInformantToAgency, showLinkLetter, showLinkReminder} from './print.routes.ts'
-import {linkRemarksPolicy} from './remarks.ts'
-import {findPendingLinkApproval} from './signer.ts'
-import type {LinkTable} from './tables.ts'
+import {listReferralEntries, loadOriginMatter} from './link.store.ts'
+import {
+  referralBadge,
+  referralDocumentType,
+  referralEntryPath,
+  referralEntrySubject,
+  referralPath,
+  referralSubject,
+  serviceLinksPath,
+} from './link.ts'
+import {loadReferralListPage} from './list.routes.ts'
+import {referralCrumbs, requireServiceLink} from './load.ts'
+import {discloseInformantToAgency, showReferralLetter, showReferralReminder} from './print.routes.ts'
+import {referralRemarksPolicy} from './remarks.ts'
+import {findPendingReferralApproval} from './signer.ts'
+import type {ReferralTable} from './tables.ts'
 
 async function requireChangeableEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw') {
   const {ability} = ctx.state.caller
   const link = await requireServiceLink(ctx, deps)
-  const all = await listLinkEntries(deps.db, [link.id])
+  const all = await listReferralEntries(deps.db, [link.id])
   const entry = orNotFound(all.find(({id}) => id === ctx.params.entry))
-  if (!linkEntryPermissions(ability, link, entry, all)[action]) throw forbidden()
-  const act = isLinkAct(entry.kind) ? linkActs[entry.kind] : null
-  return {...link, entry, all, act, isInside: can(ability, 'edit', linkSubject, link)}
+  if (!getReferralEntryPermissions(ability, link, entry, all)[action]) throw forbidden()
+  const act = isReferralEntryTypeName(entry.kind) ? referralEntryTypes[entry.kind] : null
+  return {...link, entry, all, act, isInside: can(ability, 'edit', referralSubject, link)}
 }
 
 type LoadedEntry = Awaited<ReturnType<typeof requireChangeableEntry>>
 
 function correctionRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'link', above: linkCrumbs})('signedDay', {
-    path: `${linkPath(':id')}/signed-day`,
+  formGroup(router, deps, {messages: 'link', above: referralCrumbs})('signedDay', {
+    path: `${referralPath(':id')}/signed-day`,
     load: (ctx: Ctx) => requireServiceLink(ctx, deps, 'edit'),
-    ...correctionForm(deps, linkSignatureDateCorrection),
+    ...correctionForm(deps, referralSignatureDateCorrection),
     fields: {signedOn: field.date(), reason: correctionReason},
     values: ({sentOn}) => ({signedOn: sentOn}),
-    follows: (db, {id}, t) => linkConsequences(db, id, true, t),
+    follows: (db, {id}, t) => describeReferralCorrectionEffects(db, id, true, t),
   })
   const form = formGroup<LoadedEntry>(router, deps, {
     messages: 'link',
     keyOf: () => 'centreCorrection',
-    above: linkCrumbs,
+    above: referralCrumbs,
   })
   const shared = (action: 'correct' | 'withdraw') => ({
     load: (ctx: Ctx) => requireChangeableEntry(ctx, deps, action),
     page: ({entry: {kind, onDay: day}}: LoadedEntry, t: Translate) =>
       correctionPage(action, `${action}Entry`, `${t(`link.kind.${kind}`)} ${t('centreCorrection.day', {day})}`, t),
-    follows: (db: Reader, {id, isInside}: LoadedEntry, t: Translate) => linkConsequences(db, id, isInside, t),
+    follows: (db: Reader, {id, isInside}: LoadedEntry, t: Translate) =>
+      describeReferralCorrectionEffects(db, id, isInside, t),
   })
   form('withdrawal', {
-    path: `${linkEntryPath(':id', ':entry')}/withdrawal`,
+    path: `${referralEntryPath(':id', ':entry')}/withdrawal`,
     ...shared('withdraw'),
-    ...withdrawalForm(deps, linkEntryWithdrawal),
+    ...withdrawalForm(deps, referralEntryWithdrawal),
   })
   form('correction', {
-    path: `${linkEntryPath(':id', ':entry')}/correction`,
+    path: `${referralEntryPath(':id', ':entry')}/correction`,
     ...shared('correct'),
-    ...correctionForm(deps, linkEntryCorrection),
-    fields: linkEntryCorrectionFields,
+    ...correctionForm(deps, referralEntryCorrection),
+    fields: referralEntryCorrectionFields,
     adapt({entry, all, act, sentOn, reportedOn}) {
       const today = deps.clock.today()
       const receivedOn = all.find(({kind}) => kind === 'receipt')?.onDay ?? sentOn
       // An agency enters a date only for its receipt. Its other entries are dated automatically, so their dates cannot
       // be corrected.
       const isCheck = entry.kind === 'accepted' || entry.kind === 'more'
-      const ownDay = act?.isDated ? optionalActDayWithin((isCheck && reportedOn) || sentOn, today) : null
-      const paperDay = entry.onPaper ? actDayWithin(receivedOn, today) : ownDay
+      const ownDay = act?.isDated ? optionalBoundedActionDateField((isCheck && reportedOn) || sentOn, today) : null
+      const paperDay = entry.onPaper ? boundedActionDateField(receivedOn, today) : ownDay
       return {
-        onDay: entry.kind === 'receipt' ? actDayWithin(sentOn, reportedOn ?? today) : paperDay,
-        dueOn: entry.kind === 'more' ? plannedDayWithin(entry.onDay, null) : null,
+        onDay: entry.kind === 'receipt' ? boundedActionDateField(sentOn, reportedOn ?? today) : paperDay,
+        dueOn: entry.kind === 'more' ? boundedPlannedDateField(entry.onDay, null) : null,
         ...(!entry.onPaper && {letter: null}),
         ...(act?.words !== 'optional' && {words: act?.words ? field.textarea(8000) : null}),
       }
@@ -128,7 +142,7 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     widgets: async ({entry, act}, t) => ({
       ...(act?.words && {words: {label: `link.act.${entry.kind}.words`}}),
       files: act?.by === 'answer' ? {} : null,
-      ...pictureWidgets(await listFileViews(deps, linkEntrySubject, entry.id, t)),
+      ...buildPictureRemovalOptions(await listFileViews(deps, referralEntrySubject, entry.id, t)),
     }),
     async check(input, link) {
       if (link.act?.by !== 'edit') return validatePictures(deps, input)
@@ -140,22 +154,22 @@ function correctionRoutes(router: Routes, deps: Deps): void {
 
 function entryRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
-  const form = formGroup(router, deps, {messages: 'link', keyOf: (name) => `link.act.${name}`, above: linkCrumbs})
-  for (const name of linkActNames) {
-    const act = linkActs[name]
+  const form = formGroup(router, deps, {messages: 'link', keyOf: (name) => `link.act.${name}`, above: referralCrumbs})
+  for (const name of referralEntryTypeNames) {
+    const act = referralEntryTypes[name]
     async function load(ctx: Ctx) {
       const link = await requireServiceLink(ctx, deps)
-      if (!canRecordLinkAct(ctx.state.caller.ability, act, link)) throw forbidden()
+      if (!canRecordReferralEntry(ctx.state.caller.ability, act, link)) throw forbidden()
       return {...link, onPaper: isRecordedForAgency(ctx.state.caller.ability, act, link)}
     }
     form(name, {
-      path: `${linkPath(':id')}/${name}`,
+      path: `${referralPath(':id')}/${name}`,
       load,
       elsewhere: async (link) =>
         act.when(link, await loadOriginMatter(db, link))
           ? null
-          : {location: linkPath(link.id), flash: {key: 'link.problem.notNow'}},
-      fields: linkEntryFields,
+          : {location: referralPath(link.id), flash: {key: 'link.problem.notNow'}},
+      fields: referralEntryFields,
       async widgets({unitId, agencyId, onPaper}) {
         const dayLabel = name === 'receipt' ? 'link.field.receivedOn' : onPaper && 'link.form.paperOn'
         const agencies = name === 'not-ours' && (await listRecipientAgencies(db, unitId, clock.today()))
@@ -169,12 +183,15 @@ function entryRoutes(router: Routes, deps: Deps): void {
           files: act.by === 'answer' && (act.words || onPaper) ? {} : null,
         }
       },
-      suggest: async () => ({onDay: clock.today(), dueOn: (await loadLinkDeadlines(deps, db)).dueAfter(clock.today())}),
+      suggest: async () => ({
+        onDay: clock.today(),
+        dueOn: (await loadReferralDeadlines(deps, db)).dueAfter(clock.today()),
+      }),
       version: ({version}) => version,
       async page({id, title, agencyName: agency, onPaper}, t) {
         const lead = onPaper ? t('link.form.paperLead', {agency}) : t(`link.act.${name}.lead`)
         const isCheck = name === 'accepted' || name === 'more'
-        const answer = isCheck && (await listLinkEntries(db, [id])).find(({kind}) => kind === 'answer')
+        const answer = isCheck && (await listReferralEntries(db, [id])).find(({kind}) => kind === 'answer')
         const checked = answer ? ` · ${t('link.form.answered', {agency, words: answer.words ?? ''})}` : ''
         return {
           ...titleAndButton(`link.act.${name}.${onPaper ? 'paper' : 'label'}`, t),
@@ -183,27 +200,27 @@ function entryRoutes(router: Routes, deps: Deps): void {
       },
       check: (input) =>
         hasUnparsedField(input) && act.words === 'required' && input.words === null
-          ? [problemAt('words', 'form.required')]
+          ? [buildFieldError('words', 'form.required')]
           : [],
-      run: (tx, {id}, {files, ...input}, {version}) => recordLinkAct(tx, deps, {id, name, version}, input, files),
+      run: (tx, {id}, {files, ...input}, {version}) => recordReferralEntry(tx, deps, {id, name, version}, input, files),
       redirect: (_, {id, matterId}) =>
-        name === 'accepted' ? matterPath(matterId) : `${linkPath(id)}${name === 'revealed' ? '/print' : ''}`,
+        name === 'accepted' ? matterPath(matterId) : `${referralPath(id)}${name === 'revealed' ? '/print' : ''}`,
       ...(name === 'revealed' && {flash: null}),
     })
   }
 }
 
-export function linkRoutes(router: Routes, deps: Deps): void {
-  const one = linkPath(':id')
+export function serviceLinkRoutes(router: Routes, deps: Deps): void {
+  const one = referralPath(':id')
   listRoutes(router, deps, {
-    path: linksPath,
+    path: serviceLinksPath,
     view: 'damrongtham/link/index',
-    page: (ctx) => loadLinkListPage(ctx, deps),
+    page: (ctx) => loadReferralListPage(ctx, deps),
   })
   router.get(one, (ctx) => showLink(ctx, deps))
-  router.get(`${one}/print`, (ctx) => showLinkLetter(ctx, deps))
-  router.get(`${one}/reminders/:nth`, (ctx) => showLinkReminder(ctx, deps))
-  linkLetterRoutes(router, deps)
+  router.get(`${one}/print`, (ctx) => showReferralLetter(ctx, deps))
+  router.get(`${one}/reminders/:nth`, (ctx) => showReferralReminder(ctx, deps))
+  referralLetterRoutes(router, deps)
   entryRoutes(router, deps)
   correctionRoutes(router, deps)
 }
@@ -215,36 +232,36 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {id} = link
   const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
-  const isInside = can(caller.ability, 'read', linkSubject, link)
+  const isInside = can(caller.ability, 'read', referralSubject, link)
   const [origin, matter, all, [paper], clock, panels, history] = await Promise.all([
     loadOriginMatter(db, link),
     matters.one(db, caller.ability, link.matterId),
-    listLinkEntries(db, [id]),
-    isInside ? listRecordDecisions(db, linkSubject, id) : [],
-    loadLinkDeadlines(deps, db),
-    isInside ? loadRecordPanels(deps, caller, {subject: linkSubject, id}, lang) : [],
-    isInside ? loadTimeline(deps, caller, linkSubject, id, lang, 5) : null,
+    listReferralEntries(db, [id]),
+    isInside ? listRecordDecisions(db, referralSubject, id) : [],
+    loadReferralDeadlines(deps, db),
+    isInside ? loadRecordPanels(deps, caller, {subject: referralSubject, id}, lang) : [],
+    isInside ? loadTimeline(deps, caller, referralSubject, id, lang, 5) : null,
   ])
-  const entries = all.filter((entry) => isInside || !isInternalLinkEntry(entry))
-  const files = await listFileViewsByRecord(deps, linkEntrySubject, pluckIds(entries), t)
+  const entries = all.filter((entry) => isInside || !isInternalReferralEntry(entry))
+  const files = await listFileViewsByRecord(deps, referralEntrySubject, pluckIds(entries), t)
   const isTold = await discloseInformantToAgency(ctx, deps, link, origin)
   const identity = isTold ? decryptPetitionerIdentity(deps.keys, await loadPetitioner(db, origin.id)) : null
-  const links = listLinkActions(
+  const links = listReferralActions(
     link,
     origin,
-    paper?.state === 'open' ? await findPendingLinkApproval(db, id) : undefined,
+    paper?.state === 'open' ? await findPendingReferralApproval(db, id) : undefined,
     reader,
   )
-  if (can(caller.ability, 'edit', linkSubject, link)) links.push(...wordingLinks(link, t))
-  if (can(caller.ability, 'edit', linkSubject, link) && (await findPaperApprovalStep(db, caller.ability, paper)))
+  if (can(caller.ability, 'edit', referralSubject, link)) links.push(...wordingLinks(link, t))
+  if (can(caller.ability, 'edit', referralSubject, link) && (await findPaperApprovalStep(db, caller.ability, paper)))
     links.push({
       name: 'signed-day',
       label: t('link.form.signedDay.title'),
-      href: `${linkPath(id)}/signed-day`,
+      href: `${referralPath(id)}/signed-day`,
       next: false,
     })
   const remarks = paper && link.state === 'returned' ? await findLastSignerComment(db, paper.id) : null
-  const filter = remarks ? await linkRemarksPolicy.filter(deps, caller.ability, id) : null
+  const filter = remarks ? await referralRemarksPolicy.filter(deps, caller.ability, id) : null
   const returned = remarks && filter?.mayRead ? filter.mask(remarks) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const canReadApproval = paper && can(caller.ability, 'read', 'Decision', paper)
@@ -256,23 +273,23 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     answerBy: link.state === 'sent' ? link.dueOn : null,
     version: link.version,
     title: link.letter === null ? t('link.draft') : t('link.title', {letter: link.letter}),
-    crumbs: linkCrumbs(link, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
+    crumbs: referralCrumbs(link, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
     lead: link.title,
-    badge: linkBadge(link, reader.today, t, paper?.state),
-    notice: buildLinkNotice(link, entries, {ending: paper?.state, remarks: returned}, reader),
+    badge: referralBadge(link, reader.today, t, paper?.state),
+    notice: buildReferralNotice(link, entries, {ending: paper?.state, remarks: returned}, reader),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next),
     line: isInside && link.state === 'sent' ? lineMessagePath('something', '/', link.dueOn) : null,
-    text: await buildLinkLetterModel(deps, link, origin, t),
+    text: await buildReferralLetterModel(deps, link, origin, t),
     informant: identity && informantFieldNames.flatMap((at) => optionalFact(t(`link.of.${at}`), identity[at])),
     entries: entries.map((entry) => ({
-      ...buildLinkEntryItem(entry, files, t),
-      ...linkEntryCorrectionPaths(caller.ability, link, entry, all),
+      ...buildReferralEntryItem(entry, files, t),
+      ...referralEntryCorrectionPaths(caller.ability, link, entry, all),
     })),
     facts: [
       ...(matter ? optionalFact(t('matter.one'), matterNumber(matter), {href: matterPath(matter.id)}) : []),
       ...optionalFact(t('link.field.agencyName'), link.agencyName),
-      ...buildLinkDateFacts(link, remindOn, reader),
+      ...buildReferralDateDetails(link, remindOn, reader),
       ...(canReadApproval ? optionalFact(t('link.signing'), t('link.memo'), {href: decisionPath(paper.id)}) : []),
     ],
     panels: panels.filter(({view}) => !view.startsWith('damrongtham/link/')),
@@ -282,12 +299,12 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** Links to the wording editor: for a draft's letter and memorandum, or for the next reminder. */
-function wordingLinks({id, state}: LinkTable, t: Translate) {
+function wordingLinks({id, state}: ReferralTable, t: Translate) {
   const link = (name: string, label: string) => ({name, label, href: wordingPath(name, id), next: false})
-  if (state === 'sent') return [link(linkReminderTemplate.name, t('link.way.reminder-wording'))]
+  if (state === 'sent') return [link(referralReminderTemplate.name, t('link.way.reminder-wording'))]
   if (state !== 'returned') return []
   return [
-    link(linkDocumentType, t('link.way.wording')),
-    link(requestDocumentName(linkDocumentType), t('link.way.memo-wording')),
+    link(referralDocumentType, t('link.way.wording')),
+    link(requestDocumentName(referralDocumentType), t('link.way.memo-wording')),
   ]
 }

@@ -10,18 +10,18 @@ import {
   withEvents,
 } from '#core'
 import {readJson} from '#lib'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import type {Day} from '#thai'
 import {openMatterStates} from '../matter/matter.ts'
 import {
-  linkDocumentType,
-  linkEnclosureSubject,
-  linkEntrySubject,
-  linkPath,
-  linkStatesAwaitingCentre,
-  linkSubject,
+  referralDocumentType,
+  referralEnclosureSubject,
+  referralEntrySubject,
+  referralPath,
+  referralStatesAwaitingCentre,
+  referralSubject,
 } from './link.ts'
-import type {LinkTable} from './tables.ts'
+import type {ReferralTable} from './tables.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -29,7 +29,7 @@ declare module '#core' {
   }
 }
 
-const eventOptions = {subject: linkSubject, event: 'damrongtham.link'} as const
+const eventOptions = {subject: referralSubject, event: 'damrongtham.link'} as const
 const toBoolean = (is: number) => is === 1
 
 /**
@@ -59,37 +59,38 @@ export const serviceLinks = entity('link', {
     label: 'link.one',
     messages: 'link',
     table: 'link',
-    href: linkPath,
+    href: referralPath,
     routine: [`${eventOptions.event}.viewed`],
     abilities({allow, forbid, has, units, provinces, mandates}) {
       const centre = provinces('centre-head', 'centre-officer')
       const inPlace = mandates()
         .filter(
-          ({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkDocumentType) ?? true),
+          ({mandate}) =>
+            mandate.office === 'head-of-office' && (mandate.matters?.includes(referralDocumentType) ?? true),
         )
         .flatMap((each) => each.provinces)
       const above = [...provinces('governor', 'deputy-governor', 'head-of-office'), ...inPlace]
-      allow(['open', 'read'], linkSubject, {unitId: {$in: [...centre, ...above]}, hidden: 0})
-      allow('edit', linkSubject, {unitId: {$in: centre}, hidden: 0})
-      allow('settle', linkSubject, {unitId: {$in: provinces('centre-head')}, hidden: 0})
+      allow(['open', 'read'], referralSubject, {unitId: {$in: [...centre, ...above]}, hidden: 0})
+      allow('edit', referralSubject, {unitId: {$in: centre}, hidden: 0})
+      allow('settle', referralSubject, {unitId: {$in: provinces('centre-head')}, hidden: 0})
       const sentTo = (ids: string[]) => ({agencyId: {$in: ids}, sentOn: {$ne: null}, hidden: 0})
-      allow(['open', 'answer'], linkSubject, sentTo(units('centre-contact', 'unit-head')))
-      allow('attend', linkSubject, sentTo(units('centre-contact')))
-      const approvalRequests = {matter: linkDocumentType, unitId: {$in: centre}}
-      allow(proposerActions, 'Decision', approvalRequests)
+      allow(['open', 'answer'], referralSubject, sentTo(units('centre-contact', 'unit-head')))
+      allow('attend', referralSubject, sentTo(units('centre-contact')))
+      const approvalRequests = {matter: referralDocumentType, unitId: {$in: centre}}
+      allow(approvalSubmitterPermissions, 'Decision', approvalRequests)
       allow(['follow', 'record'], 'DecisionStep', approvalRequests)
       // A referral letter is submitted to a deputy governor or the governor only when the matter concerns the usual
       // signer, the Chief of the Provincial Office. Its approval steps must then be hidden from everyone who cannot
       // read the matter.
       if (centre.length > 0) return
-      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkDocumentType})
+      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: referralDocumentType})
       if (above.length === 0 && mandates().length > 0)
-        forbid(['read', 'decide'], 'DecisionStep', {matter: linkDocumentType, office: {$ne: 'head-of-office'}})
+        forbid(['read', 'decide'], 'DecisionStep', {matter: referralDocumentType, office: {$ne: 'head-of-office'}})
     },
   },
 })
 
-export const linkEntries = withEvents('linkEntry', {
+export const referralEntries = withEvents('linkEntry', {
   ...eventOptions,
   of: 'linkId',
   own: ['recordedAt', 'recordedByName'],
@@ -100,67 +101,67 @@ export const linkEntries = withEvents('linkEntry', {
 })
 
 const selectVisibleLinks = (db: Reader, ability: Ability) =>
-  db.selectFrom('link').where(visible(ability, 'open', linkSubject, 'link'))
+  db.selectFrom('link').where(visible(ability, 'open', referralSubject, 'link'))
 
-export const linkRecords: Record<string, RecordKind> = {
+export const referralRecords: Record<string, RecordKind> = {
   ...serviceLinks.record,
-  [linkEnclosureSubject]: {
+  [referralEnclosureSubject]: {
     label: 'link.field.enclosedFiles',
     // The enclosures of an ended referral are unreadable, because it may have been sent to the wrong agency.
     readable: (db, ability) =>
-      canSome(ability, 'open', linkSubject)
+      canSome(ability, 'open', referralSubject)
         ? selectVisibleLinks(db, ability).where('state', '<>', 'ended').select('link.id')
         : null,
   },
-  [linkEntrySubject]: {
+  [referralEntrySubject]: {
     label: 'link.entryRecord',
     readable: (db, ability) =>
-      canSome(ability, 'open', linkSubject)
+      canSome(ability, 'open', referralSubject)
         ? selectVisibleLinks(db, ability).innerJoin('linkEntry', 'linkEntry.linkId', 'link.id').select('linkEntry.id')
         : null,
   },
 }
 
-export const linkById = (db: Reader, id: string) => rowById(db, 'link', id)
+export const referralById = (db: Reader, id: string) => rowById(db, 'link', id)
 
-export const loadOriginMatter = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
+export const loadOriginMatter = (db: Reader, {originId}: Pick<ReferralTable, 'originId'>) =>
   db.selectFrom('matter').selectAll().where('id', '=', originId).executeTakeFirstOrThrow()
 
-export const listMatterLinks = (db: Reader, matterId: string) =>
+export const listMatterReferrals = (db: Reader, matterId: string) =>
   db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
 
 /** Lists the referrals originally written for a matter, even if that matter has since been joined to another. */
-export const listLinksByOrigin = (db: Reader, originId: string) =>
+export const listReferralsByOrigin = (db: Reader, originId: string) =>
   db.selectFrom('link').selectAll().where('originId', '=', originId).orderBy('id').execute()
 
 /**
  * Maps each referral in the state `returned` to the outcome of its last approval request. Drafts that were never
  * submitted also have that state, and are left out.
  */
-export async function loadLinkApprovalOutcomes(
+export async function loadReferralApprovalOutcomes(
   db: Reader,
-  rows: readonly Pick<LinkTable, 'id' | 'state'>[],
+  rows: readonly Pick<ReferralTable, 'id' | 'state'>[],
 ): Promise<Map<string, string>> {
   const ids = rows.flatMap(({id, state}) => (state === 'returned' ? id : []))
   if (ids.length === 0) return new Map()
   const requests = await db
     .selectFrom('decision')
     .select(['subjectId', 'state'])
-    .where('subject', '=', linkSubject)
+    .where('subject', '=', referralSubject)
     .where('subjectId', 'in', ids)
     .orderBy('id')
     .execute()
   return new Map(requests.map(({subjectId, state}) => [subjectId, state]))
 }
 
-export const linkEntryById = (db: Reader, id: string) => rowById(db, 'linkEntry', id)
+export const referralEntryById = (db: Reader, id: string) => rowById(db, 'linkEntry', id)
 
 /** Lists the entries of these referrals, newest first. */
-export const listLinkEntries = (db: Reader, linkIds: string[]) =>
+export const listReferralEntries = (db: Reader, linkIds: string[]) =>
   db.selectFrom('linkEntry').selectAll().where('linkId', 'in', linkIds).orderBy('id', 'desc').execute()
 
 /** Returns the year's next referral number. The caller must hold the province lock. */
-export async function nextLinkNumber(db: Reader, unitId: string, year: number): Promise<number> {
+export async function nextReferralNumber(db: Reader, unitId: string, year: number): Promise<number> {
   const last = await db
     .selectFrom('link')
     .select('number')
@@ -176,7 +177,7 @@ export async function nextLinkNumber(db: Reader, unitId: string, year: number): 
  * Lists the IDs of referrals that need updating because one of these matters was closed, joined, separated or handed
  * over.
  */
-export async function listOutOfSyncLinkIds(db: Reader, matterIds: string[]) {
+export async function listOutOfSyncReferralIds(db: Reader, matterIds: string[]) {
   const joined = db
     .selectFrom('link')
     .innerJoin('matter', 'matter.id', 'link.matterId')
@@ -197,7 +198,7 @@ export async function listOutOfSyncLinkIds(db: Reader, matterIds: string[]) {
   return rows.map(({id}) => id)
 }
 
-export const listLinksToClosedAgencies = (db: Reader, today: Day) =>
+export const listReferralsToDissolvedAgencies = (db: Reader, today: Day) =>
   db
     .selectFrom('link')
     .innerJoin('unit', 'unit.id', 'link.agencyId')
@@ -206,22 +207,22 @@ export const listLinksToClosedAgencies = (db: Reader, today: Day) =>
     .where('unit.closedOn', '<=', today)
     .execute()
 
-export const listUnansweredLinks = (db: Reader) =>
+export const listUnansweredReferrals = (db: Reader) =>
   db.selectFrom('link').select(['id', 'lastNewsOn', 'reminders']).where('state', '=', 'sent').orderBy('id').execute()
 
-export const linkListFilters = ['sent', 'overdue', 'reminded', 'centre', 'proposed', 'all'] as const
-export type LinkListFilter = (typeof linkListFilters)[number]
+export const referralListFilters = ['sent', 'overdue', 'reminded', 'centre', 'proposed', 'all'] as const
+export type ReferralListFilter = (typeof referralListFilters)[number]
 
-function applyListFilter(query: ReturnType<typeof selectVisibleLinks>, bucket: LinkListFilter, today: Day) {
+function applyListFilter(query: ReturnType<typeof selectVisibleLinks>, bucket: ReferralListFilter, today: Day) {
   if (bucket === 'all') return query
-  if (bucket === 'centre') return query.where('state', 'in', linkStatesAwaitingCentre)
+  if (bucket === 'centre') return query.where('state', 'in', referralStatesAwaitingCentre)
   if (bucket === 'proposed') return query.where('state', '=', 'proposed')
   const sent = query.where('state', '=', 'sent')
   if (bucket === 'overdue') return sent.where('dueOn', '<', today)
   return bucket === 'reminded' ? sent.where('reminders', '>', 0) : sent
 }
 
-export const linkListColumns = [
+export const referralListColumns = [
   'id',
   'title',
   'letter',
@@ -234,22 +235,22 @@ export const linkListColumns = [
   'reminders',
 ] as const
 
-type LinkQuery = {shelf: LinkListFilter; agencyId: string | null; skip: number; most: number}
+type LinkQuery = {shelf: ReferralListFilter; agencyId: string | null; skip: number; most: number}
 
-export function listFilteredLinks(
+export function listFilteredReferrals(
   db: Reader,
   ability: Ability,
   {shelf: bucket, agencyId, skip, most}: LinkQuery,
   today: Day,
 ) {
-  const all = applyListFilter(selectVisibleLinks(db, ability), bucket, today).select(linkListColumns)
+  const all = applyListFilter(selectVisibleLinks(db, ability), bucket, today).select(referralListColumns)
   const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
   const ordered =
     bucket === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
   return ordered.limit(most).offset(skip).execute()
 }
 
-export const countOverdueLinksByAgency = (db: Reader, ability: Ability, today: Day) =>
+export const countOverdueReferralsByAgency = (db: Reader, ability: Ability, today: Day) =>
   applyListFilter(selectVisibleLinks(db, ability), 'overdue', today)
     .select(({fn}) => ['agencyName as agency', fn.countAll<number>().as('late')])
     .groupBy('agencyName')

@@ -5,41 +5,42 @@ import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {deskPath, type MatterState, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import type {LinkState, LinkTable} from './tables.ts'
+import type {ReferralState, ReferralTable} from './tables.ts'
 
-export const linkSubject = 'Link'
-export const linkEntrySubject = 'LinkEntry'
+export const referralSubject = 'Link'
+export const referralEntrySubject = 'LinkEntry'
 /** The subject under which a letter's enclosed files are stored. The subject ID is the referral's ID. */
-export const linkEnclosureSubject = 'LinkEnclosure'
+export const referralEnclosureSubject = 'LinkEnclosure'
 /** The document type of a referral letter in approval requests. */
-export const linkDocumentType = 'service-link'
+export const referralDocumentType = 'service-link'
 /** The positions that may sign a referral letter, in order of preference. */
-export const linkSigningOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
+export const referralSignerPositions = ['head-of-office', 'deputy-governor', 'governor'] as const
 
-export const linksPath = `${deskPath}/links`
-export const linkPath = (id: string): string => `${linksPath}/${id}`
-export const linkEntryPath = (linkId: string, id: string): string => `${linkPath(linkId)}/entries/${id}`
-export const newLinkPath = (matterId: string): string => `${matterPath(matterId)}/links/new`
+export const serviceLinksPath = `${deskPath}/links`
+export const referralPath = (id: string): string => `${serviceLinksPath}/${id}`
+export const referralEntryPath = (linkId: string, id: string): string => `${referralPath(linkId)}/entries/${id}`
+export const newReferralPath = (matterId: string): string => `${matterPath(matterId)}/links/new`
 
-const draftStates: readonly LinkState[] = ['proposed', 'returned']
-export const activeLinkStates: readonly LinkState[] = [...draftStates, 'sent', 'answered', 'not-ours']
+const draftStates: readonly ReferralState[] = ['proposed', 'returned']
+export const activeReferralStates: readonly ReferralState[] = [...draftStates, 'sent', 'answered', 'not-ours']
 /** The referral states in which the centre must take the next step. */
-export const linkStatesAwaitingCentre: readonly LinkState[] = ['returned', 'answered', 'not-ours']
+export const referralStatesAwaitingCentre: readonly ReferralState[] = ['returned', 'answered', 'not-ours']
 
-export const isDraftLink = ({state}: Pick<LinkTable, 'state'>): boolean => draftStates.includes(state)
-export const isActiveLink = ({state}: Pick<LinkTable, 'state'>): boolean => activeLinkStates.includes(state)
-export const isLinkWithAgency = ({state}: Pick<LinkTable, 'state'>): boolean => state === 'sent' || state === 'answered'
+export const isDraftReferral = ({state}: Pick<ReferralTable, 'state'>): boolean => draftStates.includes(state)
+export const isActiveReferral = ({state}: Pick<ReferralTable, 'state'>): boolean => activeReferralStates.includes(state)
+export const isReferralWithAgency = ({state}: Pick<ReferralTable, 'state'>): boolean =>
+  state === 'sent' || state === 'answered'
 
 /** Whether the referral was sent on paper before the office started using Mukda, and was imported with its matter. */
-export const isImportedLink = ({sentOn, signature}: LinkTable): boolean => sentOn !== null && signature === null
-export const isLinkOverdue = ({state, dueOn}: Pick<LinkTable, 'state' | 'dueOn'>, today: Day): boolean =>
+export const isImportedReferral = ({sentOn, signature}: ReferralTable): boolean => sentOn !== null && signature === null
+export const isReferralOverdue = ({state, dueOn}: Pick<ReferralTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'sent' && dueOn !== null && dueOn < today
 
 /** Whether a matter can be referred to an agency. It must be open and already triaged. */
 export const canReferMatter = ({state}: Pick<MatterTable, 'state'>): boolean =>
   ['ours', 'sent', 'answered', 'checked'].includes(state)
 
-type Recipient = Pick<LinkTable, 'agencyId' | 'agencyName'>
+type Recipient = Pick<ReferralTable, 'agencyId' | 'agencyName'>
 export const isSameRecipient = (one: Recipient, other: Recipient): boolean =>
   one.agencyId === other.agencyId && (one.agencyId !== null || one.agencyName === other.agencyName)
 
@@ -50,53 +51,53 @@ export const canNamePetitioner = ({petitionerKind}: Pick<MatterTable, 'petitione
  * Whether the letter discloses the informant. Withdrawn consent, or a later request for confidentiality, takes effect
  * immediately.
  */
-export const disclosesInformant = ({informant}: Pick<LinkTable, 'informant'>, origin: MatterTable): boolean =>
+export const disclosesInformant = ({informant}: Pick<ReferralTable, 'informant'>, origin: MatterTable): boolean =>
   canNamePetitioner(origin) && (informant === 'needed' || (informant === 'agreed' && origin.mayShare === 1))
 
 /**
  * Derives an open matter's state and responsible agency from its referrals, passed oldest first. An agency that
  * returned the referral never counts as responsible.
  */
-export function deriveMatterState(all: readonly LinkTable[]): {state: MatterState; agencyId: string | null} {
+export function deriveMatterState(all: readonly ReferralTable[]): {state: MatterState; agencyId: string | null} {
   const links = all.filter(({past}) => past === 0)
-  const some = (state: LinkState) => links.some((link) => link.state === state)
+  const some = (state: ReferralState) => links.some((link) => link.state === state)
   const holder =
-    links.findLast(isLinkWithAgency) ??
+    links.findLast(isReferralWithAgency) ??
     all.findLast(({state}) => state === 'checked') ??
     all.findLast(({state, sentOn, reportedOn}) => state === 'ended' && sentOn !== null && reportedOn === null)
   const agencyId = holder?.agencyId ?? null
   if (some('answered')) return {state: 'answered', agencyId}
   if (some('sent')) return {state: 'sent', agencyId}
-  return {state: some('checked') && !links.some(isActiveLink) ? 'checked' : 'ours', agencyId}
+  return {state: some('checked') && !links.some(isActiveReferral) ? 'checked' : 'ours', agencyId}
 }
 
 /** Whether the signer sent a draft back. `ending` is the state of its last approval request, if it has one. */
 export const wasReturnedBySigner = (ending: string | undefined): boolean =>
   ending === 'returned' || ending === 'rejected'
 
-export function linkBadge(
-  link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'>,
+export function referralBadge(
+  link: Pick<ReferralTable, 'state' | 'dueOn' | 'receivedOn'>,
   today: Day,
   t: Translate,
   ending: string | undefined,
 ) {
   const {state, receivedOn} = link
   if (state === 'returned' && wasReturnedBySigner(ending)) return {tone: 'attention', label: t('link.sentBack')}
-  if (isLinkOverdue(link, today)) return {tone: 'danger', label: t('link.overdue')}
+  if (isReferralOverdue(link, today)) return {tone: 'danger', label: t('link.overdue')}
   if (state === 'sent') return {tone: 'info', label: t(receivedOn ? 'link.atWork' : 'link.unconfirmed')}
-  const tone = state === 'checked' ? 'good' : isActiveLink(link) ? 'attention' : 'neutral'
+  const tone = state === 'checked' ? 'good' : isActiveReferral(link) ? 'attention' : 'neutral'
   return {tone, label: t(`link.state.${state}`)}
 }
 
 /** Lists a referral's enclosures as pairs of the original file's ID and its copy's ID. */
-export const parseEnclosedFileIds = ({enclosedFiles}: LinkTable) =>
+export const parseEnclosedFileIds = ({enclosedFiles}: ReferralTable) =>
   Object.entries<string>(readJson(enclosedFiles ?? '{}'))
 
 /**
  * Returns the free text that an officer wrote for a referral letter, keyed by placeholder name. The archived letter
  * contains only the placeholders, which are replaced with these values for display.
  */
-export const linkPlaceholderValues = ({title, what, spot, enclosures}: LinkTable) => ({
+export const referralPlaceholderValues = ({title, what, spot, enclosures}: ReferralTable) => ({
   title,
   what,
   spot: spot ?? '',

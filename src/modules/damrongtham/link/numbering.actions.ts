@@ -11,12 +11,12 @@ import {
 } from '#services/documents'
 import {formatDay} from '#thai'
 import {assertSignedBetween, type LetterNumbering, letterNumberingReason} from '../letters/numbering.ts'
-import {recomputeLink} from './entry.actions.ts'
-import {isLinkAct, linkActs} from './entry.ts'
-import {linkLetterTemplate, linkReminderTemplate} from './letter.paper.ts'
-import {linkEntries, linkEntryById, listLinkEntries, serviceLinks} from './link.store.ts'
-import {linkSubject} from './link.ts'
-import {lockLink} from './lock.ts'
+import {recomputeReferral} from './entry.actions.ts'
+import {isReferralEntryTypeName, referralEntryTypes} from './entry.ts'
+import {referralLetterTemplate, referralReminderTemplate} from './letter.paper.ts'
+import {listReferralEntries, referralEntries, referralEntryById, serviceLinks} from './link.store.ts'
+import {referralSubject} from './link.ts'
+import {lockReferral} from './lock.ts'
 
 /** The length of the column that holds a reminder's number. */
 const maxReminderNumberLength = 60
@@ -42,36 +42,46 @@ async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, i
  * Sets a referral letter's number and date, and recalculates its deadlines.
  * @throws Refusal invalid if the date is before the signature, or after a reply or reminder
  */
-export async function renumberLinkLetter(tx: Tx, deps: Deps, id: string, numbered: LetterNumbering): Promise<void> {
-  const {link} = await lockLink(tx, id)
-  tx.require('edit', linkSubject, link)
+export async function renumberReferralLetter(tx: Tx, deps: Deps, id: string, numbered: LetterNumbering): Promise<void> {
+  const {link} = await lockReferral(tx, id)
+  tx.require('edit', referralSubject, link)
   const changes = {letter: numbered.letter, sentOn: numbered.signedOn}
   if (!hasChangedFields(link, changes)) return
-  const [request] = await listRecordDecisions(tx.db, linkSubject, id)
-  const [firstFollowedOn] = (await listLinkEntries(tx.db, [id]))
-    .filter(({kind}) => kind === 'reminder' || (isLinkAct(kind) && linkActs[kind].by === 'answer'))
+  const [request] = await listRecordDecisions(tx.db, referralSubject, id)
+  const [firstFollowedOn] = (await listReferralEntries(tx.db, [id]))
+    .filter(
+      ({kind}) => kind === 'reminder' || (isReferralEntryTypeName(kind) && referralEntryTypes[kind].by === 'answer'),
+    )
     .map(({onDay}) => onDay)
     .sort()
   assertSignedBetween(request?.closedOn ?? link.sentOn, changes.sentOn, firstFollowedOn)
   await serviceLinks.change(tx, link, changes, 'corrected', {reason: letterNumberingReason})
-  if (changes.sentOn !== link.sentOn) await recomputeLink(tx, deps, id, letterNumberingReason)
-  await archiveNumbered(tx, deps, linkLetterTemplate, id, numbered)
+  if (changes.sentOn !== link.sentOn) await recomputeReferral(tx, deps, id, letterNumberingReason)
+  await archiveNumbered(tx, deps, referralLetterTemplate, id, numbered)
 }
 
 /**
  * Sets a reminder's number and date.
  * @throws Refusal invalid if the number is too long, or the date is before the reminder was issued
  */
-export async function renumberLinkReminder(tx: Tx, deps: Deps, id: string, numbered: LetterNumbering): Promise<void> {
-  const {link} = await lockLink(tx, orNotFound(await linkEntryById(tx.db, id)).linkId)
-  tx.require('edit', linkSubject, link)
-  const entry = await linkEntries.locked(tx, id, null)
+export async function renumberReferralReminder(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  numbered: LetterNumbering,
+): Promise<void> {
+  const {link} = await lockReferral(tx, orNotFound(await referralEntryById(tx.db, id)).linkId)
+  tx.require('edit', referralSubject, link)
+  const entry = await referralEntries.locked(tx, id, null)
   const changes = {letter: numbered.letter, onDay: numbered.signedOn}
   if (!hasChangedFields(entry, changes)) return
   if (changes.letter.length > maxReminderNumberLength)
     throw invalidField('letter', 'form.tooLong', {max: maxReminderNumberLength})
-  const [first] = await listDocumentEditions(tx.db, linkReminderTemplate.name, id)
+  const [first] = await listDocumentEditions(tx.db, referralReminderTemplate.name, id)
   assertSignedBetween(first?.issuedOn ?? entry.onDay, changes.onDay)
-  await linkEntries.change(tx, entry, changes, 'entry-corrected', {unitId: link.unitId, reason: letterNumberingReason})
-  await archiveNumbered(tx, deps, linkReminderTemplate, id, numbered)
+  await referralEntries.change(tx, entry, changes, 'entry-corrected', {
+    unitId: link.unitId,
+    reason: letterNumberingReason,
+  })
+  await archiveNumbered(tx, deps, referralReminderTemplate, id, numbered)
 }

@@ -1,22 +1,27 @@
 // Derives from a referral's entries which reminders the centre owed, and whether the referral ended with its answer
 // overdue.
 import type {Occurrence} from '#core/rules'
-import {numberedOccurrence} from '#modules/compliance'
+import {buildNumberedOccurrenceLabel} from '#modules/compliance'
 import type {Day} from '#thai'
-import type {LinkDeadlines} from './clock.ts'
-import {buildSentLinkColumns, type LinkProgress, type LinkProgressEntry, replayLinkEntry} from './progress.ts'
-import type {LinkToEvaluate} from './rule-subject.store.ts'
+import type {ReferralDeadlines} from './clock.ts'
+import {
+  buildSentReferralColumns,
+  type ReferralProgress,
+  type ReferralProgressEntry,
+  replayReferralEntry,
+} from './progress.ts'
+import type {ReferralToEvaluate} from './rule-subject.store.ts'
 
 /**
  * A period in which the centre waited without an update from the agency. `key` is the ID of the entry that began the
  * period, or `sent`.
  */
-type WaitingPeriod = {key: string; from: Day; endedOn: Day | null; reminders: LinkProgressEntry[]}
+type WaitingPeriod = {key: string; from: Day; endedOn: Day | null; reminders: ReferralProgressEntry[]}
 
 /** Returns the date on which the event recorded by a referral entry, such as a reply or a reminder, took place. */
 function entryActDate(
-  {matterClosedOn}: LinkToEvaluate,
-  {kind, onDay, firstIssuedOn}: LinkToEvaluate['entries'][number],
+  {matterClosedOn}: ReferralToEvaluate,
+  {kind, onDay, firstIssuedOn}: ReferralToEvaluate['entries'][number],
 ): Day {
   // The agency sees a reminder when Mukda issues it, even if the registry dates the letter later.
   const otherDay = kind.startsWith('matter-') ? matterClosedOn : firstIssuedOn
@@ -27,11 +32,11 @@ function entryActDate(
  * Lists the periods in which a referral had no update from the agency, oldest first. For an imported referral, the
  * first period begins at the import.
  */
-export function listLinkWaitingPeriods(link: LinkToEvaluate, clock: LinkDeadlines): WaitingPeriod[] {
+export function listReferralWaitingPeriods(link: ReferralToEvaluate, clock: ReferralDeadlines): WaitingPeriod[] {
   if (link.sentOn === null || link.matterOutcome === 'mistaken') return []
   const from = link.importedOn ?? link.sentOn
-  const course: LinkProgress = {
-    ...buildSentLinkColumns(link.sentOn, clock),
+  const course: ReferralProgress = {
+    ...buildSentReferralColumns(link.sentOn, clock),
     lastNewsOn: from,
     receivedOn: null,
     reportedOn: null,
@@ -40,7 +45,7 @@ export function listLinkWaitingPeriods(link: LinkToEvaluate, clock: LinkDeadline
   const silences: WaitingPeriod[] = [{key: 'sent', from, endedOn: null, reminders: []}]
   for (const entry of link.entries) {
     const onDay = entryActDate(link, entry)
-    const changes = replayLinkEntry(course, entry, clock)
+    const changes = replayReferralEntry(course, entry, clock)
     Object.assign(course, changes)
     if (entry.kind === 'reminder' || entry.kind === 'reminded')
       silences.findLast((silence) => silence.from <= onDay)?.reminders.push({...entry, onDay})
@@ -56,11 +61,11 @@ export function listLinkWaitingPeriods(link: LinkToEvaluate, clock: LinkDeadline
  * only if it is dated after the previous requirement's deadline.
  */
 function selectAnsweringReminders(
-  reminders: readonly LinkProgressEntry[],
+  reminders: readonly ReferralProgressEntry[],
   from: Day,
-  clock: LinkDeadlines,
-): LinkProgressEntry[] {
-  const answering: LinkProgressEntry[] = []
+  clock: ReferralDeadlines,
+): ReferralProgressEntry[] {
+  const answering: ReferralProgressEntry[] = []
   for (const entry of reminders.toSorted((one, other) => one.onDay.localeCompare(other.onDay))) {
     const previousDueOn = answering.length > 0 ? clock.nextReminder(from, answering.length - 1) : null
     if (previousDueOn === null || entry.onDay > previousDueOn) answering.push(entry)
@@ -69,15 +74,15 @@ function selectAnsweringReminders(
 }
 
 /** A required reminder, with the entry that fulfils it, if any. */
-type ReminderOccurrence = Occurrence & {entry: LinkProgressEntry | undefined}
+type ReminderOccurrence = Occurrence & {entry: ReferralProgressEntry | undefined}
 
 /**
  * Lists the reminders that the centre had to send to an agency about a referral: those sent, those overdue and the next
  * one due. A sent reminder fulfils at most one requirement, and only within the same period of waiting for the agency.
  */
-export function reminderOccurrences(
+export function listRequiredReminders(
   silences: readonly WaitingPeriod[],
-  clock: LinkDeadlines,
+  clock: ReferralDeadlines,
   today: Day,
 ): ReminderOccurrence[] {
   const occurrences: ReminderOccurrence[] = []
@@ -93,7 +98,7 @@ export function reminderOccurrences(
       if (!wasOwed && (!entry || entry.onDay > endedOn)) break
       occurrences.push({
         key: `${key}-${index + 1}`,
-        name: numberedOccurrence(occurrences.length + 1).name,
+        name: buildNumberedOccurrenceLabel(occurrences.length + 1).name,
         facts: {lastNewsOn: from, remindersSince: index, doneOn: entry?.onDay ?? null},
         hasLapsed: endedOn !== null && endedOn <= today,
         entry,
@@ -109,10 +114,10 @@ export function reminderOccurrences(
  * rule to check. Ending the referral thus does not erase the breach. For any other referral the list is empty, and the
  * rule checks the referral's current dates.
  */
-export function missedAnswerOccurrences(
-  link: LinkToEvaluate,
+export function listMissedAnswerDeadlines(
+  link: ReferralToEvaluate,
   silences: readonly WaitingPeriod[],
-  clock: LinkDeadlines,
+  clock: ReferralDeadlines,
   today: Day,
 ): Occurrence[] {
   const {countsFrom, reportedOn} = link

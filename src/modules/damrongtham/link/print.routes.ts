@@ -5,7 +5,7 @@ import {listRecordDecisions} from '#services/approvals'
 import {
   type DocumentNote,
   type DocumentTemplate,
-  fillModelPassages,
+  fillRestrictedPassagesInModel,
   redactModelPassages,
   showDocument,
   showIssuedDocument,
@@ -16,25 +16,25 @@ import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import type {MatterTable} from '../matter/tables.ts'
 import {hasRevealedInformant, loadInformantDetails} from './informant.ts'
 import {
-  buildRewordedLinkModel,
-  linkLetterTemplate,
-  linkReminderTemplate,
-  linkSignature,
-  requireLinkAuthor,
+  buildReferralSignatureLines,
+  buildRewordedReferralModel,
+  referralLetterTemplate,
+  referralReminderTemplate,
+  requireReferralLetterEditor,
 } from './letter.paper.ts'
-import {listLinkEnclosures} from './link.page.ts'
-import {listLinkEntries, loadOriginMatter, serviceLinks} from './link.store.ts'
+import {listReferralEnclosures} from './link.page.ts'
+import {listReferralEntries, loadOriginMatter, serviceLinks} from './link.store.ts'
 import {
   disclosesInformant,
-  isDraftLink,
-  isImportedLink,
-  isLinkWithAgency,
-  linkPlaceholderValues,
-  linkSubject,
+  isDraftReferral,
+  isImportedReferral,
+  isReferralWithAgency,
+  referralPlaceholderValues,
+  referralSubject,
 } from './link.ts'
 import {requireServiceLink} from './load.ts'
-import {hasRedactedLinkWording} from './redaction.ts'
-import type {LinkTable} from './tables.ts'
+import {hasRedactedReferralWording} from './redaction.ts'
+import type {ReferralTable} from './tables.ts'
 
 /**
  * Returns whether an agency user may see the informant, which is allowed only while the agency has the referral. Each
@@ -43,71 +43,77 @@ import type {LinkTable} from './tables.ts'
 export async function discloseInformantToAgency(
   ctx: Ctx,
   deps: Deps,
-  link: LinkTable,
+  link: ReferralTable,
   origin: MatterTable,
 ): Promise<boolean> {
   const {caller} = ctx.state
   if (caller.actor.token) return false
   const isDisclosed =
-    can(caller.ability, 'answer', linkSubject, link) && isLinkWithAgency(link) && disclosesInformant(link, origin)
+    can(caller.ability, 'answer', referralSubject, link) &&
+    isReferralWithAgency(link) &&
+    disclosesInformant(link, origin)
   if (isDisclosed) await recordReadAccess(deps, caller, async (tx) => serviceLinks.tell(tx, link, 'viewed'))
   return isDisclosed
 }
 
-export async function showLinkLetter(ctx: Ctx, deps: Deps): Promise<void> {
+export async function showReferralLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await requireServiceLink(ctx, deps)
-  if (isImportedLink(link)) throw notFound()
+  if (isImportedReferral(link)) throw notFound()
   const isRevealed = await hasRevealedInformant(deps, ctx.state.caller, link)
   const may = isRevealed || (await discloseInformantToAgency(ctx, deps, link, await loadOriginMatter(deps.db, link)))
   const t = translatorFor(ctx)
-  const toPrint = (await listLinkEnclosures(deps, link, t)).map(({name, href}) => ({
+  const toPrint = (await listReferralEnclosures(deps, link, t)).map(({name, href}) => ({
     text: t('link.printFile', {name}),
     href,
   }))
   const since: DocumentNote[] = link.state === 'ended' ? [{text: t('link.notice.ended'), href: null}] : toPrint
   const informant = may ? await loadInformantDetails(deps, link) : {}
   since.push(...(await restrictedScanNotes(ctx, deps, link)))
-  if (isDraftLink(link) && (await linkSignature(deps, deps.db, link)).lacksDelegation)
+  if (isDraftReferral(link) && (await buildReferralSignatureLines(deps, deps.db, link)).lacksDelegation)
     since.push(signerNote(t, {key: 'link.noDelegation'}))
-  const fill = {...informant, ...linkPlaceholderValues(link)}
-  await showArchivedOrRedacted(ctx, deps, link, {template: linkLetterTemplate, id: link.id, fill, since})
+  const fill = {...informant, ...referralPlaceholderValues(link)}
+  await showArchivedOrRedacted(ctx, deps, link, {template: referralLetterTemplate, id: link.id, fill, since})
 }
 
 /**
  * Builds a note that explains to the centre's staff how to get access to a restricted scan on the letter's approval
  * request.
  */
-async function restrictedScanNotes(ctx: Ctx, deps: Deps, link: LinkTable): Promise<DocumentNote[]> {
+async function restrictedScanNotes(ctx: Ctx, deps: Deps, link: ReferralTable): Promise<DocumentNote[]> {
   const {caller} = ctx.state
-  if (caller.actor.token || !can(caller.ability, 'edit', linkSubject, link)) return []
-  const [request] = await listRecordDecisions(deps.db, linkSubject, link.id)
+  if (caller.actor.token || !can(caller.ability, 'edit', referralSubject, link)) return []
+  const [request] = await listRecordDecisions(deps.db, referralSubject, link.id)
   if (!request || (await filesOfRecord(deps.db, 'Decision', request.id)).length === 0) return []
-  const {scanRefusal} = await requireLinkAuthor(deps, deps.db, caller, link.id)
+  const {scanRefusal} = await requireReferralLetterEditor(deps, deps.db, caller, link.id)
   return scanRefusal ? [{text: translatorFor(ctx)(scanRefusal), href: null}] : []
 }
 
-export async function showLinkReminder(ctx: Ctx, deps: Deps): Promise<void> {
+export async function showReferralReminder(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await requireServiceLink(ctx, deps)
-  const fill = linkPlaceholderValues(link)
-  if (ctx.params.nth === 'next' && link.state === 'sent' && can(ctx.state.caller.ability, 'edit', linkSubject, link))
-    return showIssuedDocument(ctx, deps, linkReminderTemplate, link.id, {fill})
-  const entries = await listLinkEntries(deps.db, [link.id])
+  const fill = referralPlaceholderValues(link)
+  if (
+    ctx.params.nth === 'next' &&
+    link.state === 'sent' &&
+    can(ctx.state.caller.ability, 'edit', referralSubject, link)
+  )
+    return showIssuedDocument(ctx, deps, referralReminderTemplate, link.id, {fill})
+  const entries = await listReferralEntries(deps.db, [link.id])
   const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
   if (!reminder) throw notFound()
   const t = translatorFor(ctx)
   const since: DocumentNote[] = reminder.letter === null ? [{text: t('link.unnumbered'), href: null}] : []
-  if (can(ctx.state.caller.ability, 'edit', linkSubject, link)) {
+  if (can(ctx.state.caller.ability, 'edit', referralSubject, link)) {
     if (parseQueryParams(ctx).number === 'blank') {
       const blank = {
-        ...(await buildRewordedLinkModel(deps, linkReminderTemplate, reminder.id)),
+        ...(await buildRewordedReferralModel(deps, referralReminderTemplate, reminder.id)),
         letter: null,
         date: null,
       }
-      return showDocument(ctx, deps, linkReminderTemplate.view, fillModelPassages(blank, fill))
+      return showDocument(ctx, deps, referralReminderTemplate.view, fillRestrictedPassagesInModel(blank, fill))
     }
     since.push({text: t('link.printWithoutNumber'), href: `${ctx.path}?number=blank`})
   }
-  await showArchivedOrRedacted(ctx, deps, link, {template: linkReminderTemplate, id: reminder.id, fill, since})
+  await showArchivedOrRedacted(ctx, deps, link, {template: referralReminderTemplate, id: reminder.id, fill, since})
 }
 
 type PrintRequest = {template: DocumentTemplate; id: string; fill: Record<string, string>; since: DocumentNote[]}
@@ -116,13 +122,16 @@ type PrintRequest = {template: DocumentTemplate; id: string; fill: Record<string
 async function showArchivedOrRedacted(
   ctx: Ctx,
   deps: Deps,
-  link: LinkTable,
+  link: ReferralTable,
   {template, id, fill, since}: PrintRequest,
 ) {
   const may = () => false
-  if (!link.sentOn || parseQueryParams(ctx).as === 'scan' || !(await hasRedactedLinkWording(deps.db, link.id)))
+  if (!link.sentOn || parseQueryParams(ctx).as === 'scan' || !(await hasRedactedReferralWording(deps.db, link.id)))
     return showIssuedDocument(ctx, deps, template, id, {may, fill, since})
-  const model = redactModelPassages(fillModelPassages(await buildRewordedLinkModel(deps, template, id), fill), may)
+  const model = redactModelPassages(
+    fillRestrictedPassagesInModel(await buildRewordedReferralModel(deps, template, id), fill),
+    may,
+  )
   await showDocument(ctx, deps, template.view, model, [
     ...since,
     {text: translatorFor(ctx)('link.redrawn'), href: null},

@@ -1,16 +1,16 @@
 // Derives a referral's state and dates from its entries, either one entry at a time or by replaying all entries after a
 // correction.
 import type {Day} from '#thai'
-import type {LinkDeadlines} from './clock.ts'
-import {isLinkAct} from './entry.ts'
-import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
+import type {ReferralDeadlines} from './clock.ts'
+import {isReferralEntryTypeName} from './entry.ts'
+import type {ReferralEntryTable, ReferralEntryTypeName, ReferralTable} from './tables.ts'
 
 /** The referral columns that determine the effect of the next entry. */
-export type LinkProgress = Pick<
-  LinkTable,
+export type ReferralProgress = Pick<
+  ReferralTable,
   'state' | 'receivedOn' | 'countsFrom' | 'reportedOn' | 'lastNewsOn' | 'reminders'
 >
-export type LinkProgressEntry = Pick<LinkEntryTable, 'id' | 'kind' | 'onDay' | 'dueOn' | 'onPaper'>
+export type ReferralProgressEntry = Pick<ReferralEntryTable, 'id' | 'kind' | 'onDay' | 'dueOn' | 'onPaper'>
 
 type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
 
@@ -20,11 +20,11 @@ type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
  * receipt date, from a document that proves the date.
  */
 function deriveReceiptChanges(
-  name: LinkActName,
-  link: LinkProgress,
+  name: ReferralEntryTypeName,
+  link: ReferralProgress,
   {onDay, onPaper}: EntryDays,
-  clock: LinkDeadlines,
-): Partial<LinkTable> {
+  clock: ReferralDeadlines,
+): Partial<ReferralTable> {
   if (link.receivedOn !== null) return {}
   const deemedOn = link.countsFrom ?? onDay
   const countsFrom = (name === 'receipt' && onPaper) || onDay < deemedOn ? onDay : deemedOn
@@ -35,18 +35,22 @@ function deriveReceiptChanges(
  * Whether a reminder that staff sent by hand fulfils the next required reminder. It does not if it predates the
  * agency's last update, or if a reminder was already sent in the same reminder interval.
  */
-function countsAsNextReminder({lastNewsOn, reminders}: LinkProgress, onDay: Day, clock: LinkDeadlines): boolean {
+function countsAsNextReminder(
+  {lastNewsOn, reminders}: ReferralProgress,
+  onDay: Day,
+  clock: ReferralDeadlines,
+): boolean {
   if (lastNewsOn === null) return true
   const answeredUntil = reminders > 0 ? clock.nextReminder(lastNewsOn, reminders - 1) : null
   return answeredUntil === null ? onDay >= lastNewsOn : onDay > answeredUntil
 }
 
-export function deriveLinkChanges(
-  name: LinkActName,
-  link: LinkProgress,
+export function deriveReferralChanges(
+  name: ReferralEntryTypeName,
+  link: ReferralProgress,
   days: EntryDays,
-  clock: LinkDeadlines,
-): Partial<LinkTable> {
+  clock: ReferralDeadlines,
+): Partial<ReferralTable> {
   const {onDay, dueOn} = days
   // A backdated entry from before the last update does not reset the reminder count.
   const isNewer = onDay > (link.lastNewsOn ?? '')
@@ -55,7 +59,7 @@ export function deriveLinkChanges(
     ...(isNewer && {lastNewsOn: onDay, reminders: 0}),
   }
   const reportedOn = link.reportedOn ?? onDay
-  const all: Record<LinkActName, Partial<LinkTable>> = {
+  const all: Record<ReferralEntryTypeName, Partial<ReferralTable>> = {
     receipt: link.reminders === 0 ? replyChanges : deriveReceiptChanges(name, link, days, clock),
     progress: replyChanges,
     answer: {...replyChanges, state: 'answered', reportedOn},
@@ -71,33 +75,37 @@ export function deriveLinkChanges(
 }
 
 /** Returns the state and dates of a referral whose letter has just been sent. */
-export function buildSentLinkColumns(sentOn: Day, clock: LinkDeadlines) {
+export function buildSentReferralColumns(sentOn: Day, clock: ReferralDeadlines) {
   const countsFrom = clock.deemedOn(sentOn)
   return {state: 'sent', sentOn, lastNewsOn: sentOn, countsFrom, dueOn: clock.dueAfter(countsFrom)} as const
 }
 
 /** Returns the changes that a stored entry makes to its referral. */
-export function replayLinkEntry(
-  link: LinkProgress,
-  {kind, onDay, dueOn, onPaper}: LinkProgressEntry,
-  clock: LinkDeadlines,
-): Partial<LinkTable> {
+export function replayReferralEntry(
+  link: ReferralProgress,
+  {kind, onDay, dueOn, onPaper}: ReferralProgressEntry,
+  clock: ReferralDeadlines,
+): Partial<ReferralTable> {
   if (kind === 'reminder') return {reminders: link.reminders + 1}
   if (kind === 'dissolved') return {state: 'not-ours', lastNewsOn: onDay}
-  if (!isLinkAct(kind)) return kind === 'moved' ? {} : {state: 'ended'}
-  return deriveLinkChanges(kind, link, {onDay, dueOn, onPaper: onPaper === 1}, clock)
+  if (!isReferralEntryTypeName(kind)) return kind === 'moved' ? {} : {state: 'ended'}
+  return deriveReferralChanges(kind, link, {onDay, dueOn, onPaper: onPaper === 1}, clock)
 }
 
 /**
  * Replays a referral's entries, oldest first, to derive its state and dates. `lapsed` lists the centre's reviews of an
  * answer that no longer exists.
  */
-export function deriveLinkProgress(start: LinkTable, entries: readonly LinkEntryTable[], clock: LinkDeadlines) {
-  const link: LinkTable = {...start, receivedOn: null, reportedOn: null, reminders: 0}
-  const lapsed: LinkEntryTable[] = []
+export function deriveReferralProgress(
+  start: ReferralTable,
+  entries: readonly ReferralEntryTable[],
+  clock: ReferralDeadlines,
+) {
+  const link: ReferralTable = {...start, receivedOn: null, reportedOn: null, reminders: 0}
+  const lapsed: ReferralEntryTable[] = []
   for (const entry of entries) {
     if ((entry.kind === 'accepted' || entry.kind === 'more') && link.state === 'sent') lapsed.push(entry)
-    else Object.assign(link, replayLinkEntry(link, entry, clock))
+    else Object.assign(link, replayReferralEntry(link, entry, clock))
   }
   const {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders} = link
   return {course: {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders}, lapsed}

@@ -1,12 +1,12 @@
 // Redacts third-party data in a matter's referral letters and in the replies to them.
 
 import {hasChangedFields, type Reader, type Tx} from '#core'
-import {stopDispatches} from '#services/dispatch'
+import {deleteRecordEmailContent} from '#services/dispatch'
 import {fileById, removeFile} from '#services/files'
 import {redactionMark} from '#thai'
 import {listLetterWordings, redactLetters} from '../letters/letters.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {linkEntries, listLinkEntries, listMatterLinks, serviceLinks} from './link.store.ts'
+import {listMatterReferrals, listReferralEntries, referralEntries, serviceLinks} from './link.store.ts'
 import {parseEnclosedFileIds} from './link.ts'
 import {recallPendingLetter} from './lock.ts'
 
@@ -14,21 +14,21 @@ import {recallPendingLetter} from './lock.ts'
  * Redacts text in the referrals of a locked matter. A changed letter that awaits signature is recalled, because it no
  * longer matches what was submitted.
  */
-export async function redactLinks(tx: Tx, matterId: string, hide: (text: string) => string): Promise<void> {
-  for (const link of await listMatterLinks(tx.db, matterId)) {
+export async function redactReferrals(tx: Tx, matterId: string, hide: (text: string) => string): Promise<void> {
+  for (const link of await listMatterReferrals(tx.db, matterId)) {
     const text = {
       title: hide(link.title).slice(0, 240),
       what: hide(link.what),
       spot: link.spot && hide(link.spot),
       enclosures: link.enclosures && hide(link.enclosures),
     }
-    const touched = (await listLinkEntries(tx.db, [link.id])).filter(
+    const touched = (await listReferralEntries(tx.db, [link.id])).filter(
       ({words: text}) => text !== null && hide(text) !== text,
     )
-    for (const entry of touched) await linkEntries.update(tx, entry, {words: hide(entry.words ?? '')})
+    for (const entry of touched) await referralEntries.update(tx, entry, {words: hide(entry.words ?? '')})
     const isChanged = (await redactLetters(tx.db, [link.id], hide)) || hasChangedFields(link, text)
     if (touched.length === 0 && !isChanged) continue
-    if (isChanged) await stopDispatches(tx.db, link.id)
+    if (isChanged) await deleteRecordEmailContent(tx.db, link.id)
     await serviceLinks.change(tx, link, {...text, ...(isChanged && (await recallPendingLetter(tx, link)))}, 'hidden')
   }
 }
@@ -36,24 +36,24 @@ export async function redactLinks(tx: Tx, matterId: string, hide: (text: string)
 /**
  * Whether the wording of a referral's letters has been redacted. The archived copies still contain the original text.
  */
-export const hasRedactedLinkWording = async (db: Reader, linkId: string): Promise<boolean> =>
+export const hasRedactedReferralWording = async (db: Reader, linkId: string): Promise<boolean> =>
   (await listLetterWordings(db, [linkId])).some(({wording}) => wording?.includes(redactionMark))
 
 /**
  * Removes enclosures from the referrals of a locked matter. `fileIds` identifies the enclosed copies or their
  * originals, or is 'all'.
  */
-export async function removeLinkEnclosures(
+export async function removeReferralEnclosures(
   tx: Tx,
   {id, joinedToId}: MatterTable,
   fileIds: readonly string[] | 'all',
 ): Promise<void> {
   const isDropped = (pair: string[]) => fileIds === 'all' || pair.some((each) => fileIds.includes(each))
-  for (const link of await listMatterLinks(tx.db, joinedToId ?? id)) {
+  for (const link of await listMatterReferrals(tx.db, joinedToId ?? id)) {
     const dropped = parseEnclosedFileIds(link).filter(isDropped)
     if (dropped.length === 0) continue
     for (const [, copyId] of dropped) if (await fileById(tx.db, copyId)) await removeFile(tx, copyId)
-    await stopDispatches(tx.db, link.id)
+    await deleteRecordEmailContent(tx.db, link.id)
     const enclosedFiles = JSON.stringify(
       Object.fromEntries(parseEnclosedFileIds(link).filter((pair) => !isDropped(pair))),
     )

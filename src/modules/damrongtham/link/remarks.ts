@@ -5,19 +5,19 @@ import {findBareFirstNames, redactMentions} from '#thai'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import {findPetitionerMentions} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {linkById, loadOriginMatter} from './link.store.ts'
-import {linkSubject} from './link.ts'
+import {loadOriginMatter, referralById} from './link.store.ts'
+import {referralSubject} from './link.ts'
 
-export const linkRemarksPolicy: NonNullable<ApprovalKind['remarks']> = {
+export const referralRemarksPolicy: NonNullable<ApprovalKind['remarks']> = {
   help: 'link.remarksHelp',
   async filter({db, keys}, ability, id) {
-    const link = await linkById(db, id)
+    const link = await referralById(db, id)
     const petitioners = link ? await listJoinedPetitioners(db, keys, await loadOriginMatter(db, link)) : []
     // Mask every petitioner's name in approval comments. A petitioner's consent to be named covers only the letter that
     // the agency receives.
     const sealed = petitioners.map((each) => ({...each, mayShare: 0}))
     return {
-      mayRead: link ? can(ability, 'edit', linkSubject, link) : false,
+      mayRead: link ? can(ability, 'edit', referralSubject, link) : false,
       mask: (text) =>
         redactMentions(text, [
           ...findPetitionerMentions(text, sealed),

@@ -5,17 +5,17 @@ import {archiveIssuedDocument} from '#services/documents'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
-import {type LinkDeadlines, loadLinkDeadlines} from './clock.ts'
-import {linkReminderTemplate} from './letter.paper.ts'
-import {listLinkEntries, listUnansweredLinks} from './link.store.ts'
-import {linkSubject} from './link.ts'
-import {addLinkEntry, lockLink} from './lock.ts'
-import {reassignClosedAgencyLinks} from './sync.ts'
-import type {LinkTable} from './tables.ts'
+import {loadReferralDeadlines, type ReferralDeadlines} from './clock.ts'
+import {referralReminderTemplate} from './letter.paper.ts'
+import {listReferralEntries, listUnansweredReferrals} from './link.store.ts'
+import {referralSubject} from './link.ts'
+import {addReferralEntry, lockReferral} from './lock.ts'
+import {reassignClosedAgencyReferrals} from './sync.ts'
+import type {ReferralTable} from './tables.ts'
 
 function isReminderDue(
-  clock: LinkDeadlines,
-  {lastNewsOn, reminders}: Pick<LinkTable, 'lastNewsOn' | 'reminders'>,
+  clock: ReferralDeadlines,
+  {lastNewsOn, reminders}: Pick<ReferralTable, 'lastNewsOn' | 'reminders'>,
   today: Day,
 ) {
   const day = clock.nextReminder(lastNewsOn, reminders)
@@ -26,27 +26,32 @@ function isReminderDue(
  * Issues every reminder that is due for a referral, including those missed on nights when the job did not run.
  * @returns the number of reminders issued
  */
-export async function issueDueLinkReminders(tx: Tx, deps: Deps, clock: LinkDeadlines, id: string): Promise<number> {
+export async function issueDueReferralReminders(
+  tx: Tx,
+  deps: Deps,
+  clock: ReferralDeadlines,
+  id: string,
+): Promise<number> {
   for (let issuedCount = 0; ; issuedCount += 1) {
-    const {link} = await lockLink(tx, id)
+    const {link} = await lockReferral(tx, id)
     if (link.state !== 'sent' || !isReminderDue(clock, link, tx.today)) return issuedCount
-    const nth = (await listLinkEntries(tx.db, [id])).filter(({kind}) => kind === 'reminder').length + 1
-    const holder = {subject: linkSubject, subjectId: id, label: 'หนังสือติดตามผลของศูนย์ดำรงธรรม'}
+    const nth = (await listReferralEntries(tx.db, [id])).filter(({kind}) => kind === 'reminder').length + 1
+    const holder = {subject: referralSubject, subjectId: id, label: 'หนังสือติดตามผลของศูนย์ดำรงธรรม'}
     const letter = await takeLetterNumber(tx, deps, link.unitId, holder)
     const reminder = {kind: 'reminder', nth, dueOn: link.dueOn, letter} as const
-    const entryId = await addLinkEntry(tx, link, reminder, {reminders: link.reminders + 1})
-    await archiveIssuedDocument(tx, deps, linkReminderTemplate, entryId, {on: tx.today})
+    const entryId = await addReferralEntry(tx, link, reminder, {reminders: link.reminders + 1})
+    await archiveIssuedDocument(tx, deps, referralReminderTemplate, entryId, {on: tx.today})
   }
 }
 
 export const remindAgenciesNightly: JobRunner = async (deps, {caller, signal}) => {
-  await transact(deps, caller, reassignClosedAgencyLinks)
-  const clock = await loadLinkDeadlines(deps, deps.db)
+  await transact(deps, caller, reassignClosedAgencyReferrals)
+  const clock = await loadReferralDeadlines(deps, deps.db)
   let reminded = 0
-  for (const link of await listUnansweredLinks(deps.db)) {
+  for (const link of await listUnansweredReferrals(deps.db)) {
     if (signal.aborted) return null
     if (isReminderDue(clock, link, deps.clock.today()))
-      reminded += await transact(deps, caller, (tx) => issueDueLinkReminders(tx, deps, clock, link.id))
+      reminded += await transact(deps, caller, (tx) => issueDueReferralReminders(tx, deps, clock, link.id))
   }
   return {reminded}
 }

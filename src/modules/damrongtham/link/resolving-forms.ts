@@ -1,51 +1,53 @@
 // Finds the form on which a user can fix a referral's breach of a compliance rule. Each function returns null if no
 // form applies.
-import type {ResolvingForm, ResolvingFormContext, RuleSubject} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext, RuleSubject} from '#core/rules'
 import {findPaperApprovalStep, findSignatureForm, listDecisionSteps, listRecordDecisions} from '#services/approvals'
-import {linkRules, loadLinkDeadlines} from './clock.ts'
-import {linkById, listLinkEntries} from './link.store.ts'
-import {isLinkWithAgency, linkEntryPath, linkPath, linkSubject} from './link.ts'
-import {listLinkWaitingPeriods, reminderOccurrences} from './occurrences.ts'
-import {linksToEvaluate} from './rule-subject.store.ts'
-import type {LinkTable} from './tables.ts'
+import {loadReferralDeadlines, referralRules} from './clock.ts'
+import {listReferralEntries, referralById} from './link.store.ts'
+import {isReferralWithAgency, referralEntryPath, referralPath, referralSubject} from './link.ts'
+import {listReferralWaitingPeriods, listRequiredReminders} from './occurrences.ts'
+import {loadReferralsForRuleCheck} from './rule-subject.store.ts'
+import type {ReferralTable} from './tables.ts'
 
-type FormFinder = (link: LinkTable, context: ResolvingFormContext) => Promise<ResolvingForm>
+type FormFinder = (link: ReferralTable, context: FormToFixBreachContext) => Promise<FormToFixBreach>
 
 const findSendingForm: FormFinder = async ({id, state}, context) => {
   const {db} = context.deps
-  if (state === 'returned') return `${linkPath(id)}/correct`
-  if (state === 'proposed') return findSignatureForm(linkSubject, id, context)
-  const [request] = await listRecordDecisions(db, linkSubject, id)
+  if (state === 'returned') return `${referralPath(id)}/correct`
+  if (state === 'proposed') return findSignatureForm(referralSubject, id, context)
+  const [request] = await listRecordDecisions(db, referralSubject, id)
   if (request?.state !== 'approved' || !(await listDecisionSteps(db, request.id)).at(-1)?.onPaper) return null
-  const href = `${linkPath(id)}/signed-day`
+  const href = `${referralPath(id)}/signed-day`
   return (await findPaperApprovalStep(db, context.caller.ability, request)) ? href : {href, isAllowed: false}
 }
 
 const findAnswerForm: FormFinder = async ({id, state}, {deps: {db}, isPast}) => {
-  if (!isPast) return state === 'sent' ? `${linkPath(id)}/answer` : null
-  const first = (await listLinkEntries(db, [id])).findLast(({kind}) => ['answer', 'not-ours', 'ended'].includes(kind))
+  if (!isPast) return state === 'sent' ? `${referralPath(id)}/answer` : null
+  const first = (await listReferralEntries(db, [id])).findLast(({kind}) =>
+    ['answer', 'not-ours', 'ended'].includes(kind),
+  )
   // The centre corrects only the entries that it typed itself.
-  return first && (first.onPaper || first.kind === 'ended') ? `${linkEntryPath(id, first.id)}/correction` : null
+  return first && (first.onPaper || first.kind === 'ended') ? `${referralEntryPath(id, first.id)}/correction` : null
 }
 
 const findReminderForm: FormFinder = async (link, {deps, occurrence, isPast}) => {
-  const [judged] = isPast ? await linksToEvaluate(deps.db, {ids: [link.id]}) : []
+  const [judged] = isPast ? await loadReferralsForRuleCheck(deps.db, {ids: [link.id]}) : []
   if (judged?.entries.some(({kind}) => kind === 'reminded')) {
-    const clock = await loadLinkDeadlines(deps, deps.db)
-    const reminders = reminderOccurrences(listLinkWaitingPeriods(judged, clock), clock, deps.clock.today())
+    const clock = await loadReferralDeadlines(deps, deps.db)
+    const reminders = listRequiredReminders(listReferralWaitingPeriods(judged, clock), clock, deps.clock.today())
     const entry = reminders.find(({key}) => key === occurrence)?.entry
-    if (entry?.kind === 'reminded') return `${linkEntryPath(link.id, entry.id)}/correction`
+    if (entry?.kind === 'reminded') return `${referralEntryPath(link.id, entry.id)}/correction`
   }
-  return isLinkWithAgency(link) ? `${linkPath(link.id)}/reminded` : null
+  return isReferralWithAgency(link) ? `${referralPath(link.id)}/reminded` : null
 }
 
 const finders = {
-  [linkRules.sending]: findSendingForm,
-  [linkRules.report]: findAnswerForm,
-  [linkRules.reminder]: findReminderForm,
+  [referralRules.sending]: findSendingForm,
+  [referralRules.report]: findAnswerForm,
+  [referralRules.reminder]: findReminderForm,
 }
 
-export const linkResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
-  const link = await linkById(context.deps.db, id)
+export const findFormToFixReferralBreach: RuleSubject['mend'] = async (id, _fact, context) => {
+  const link = await referralById(context.deps.db, id)
   return (link && (await finders[context.ruleId]?.(link, context))) ?? null
 }

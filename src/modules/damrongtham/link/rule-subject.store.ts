@@ -1,7 +1,7 @@
 // Loads referrals, with the dates of their entries, for the compliance rules.
 import {type Reader, type RecordBatch, readBatch, readInBatches} from '#core'
 import {pluckIds} from '#lib'
-import {linkSubject} from './link.ts'
+import {referralSubject} from './link.ts'
 
 /**
  * Selects the referrals that the rules check. A letter that was abandoned before sending creates no obligation and is
@@ -18,7 +18,7 @@ const selectLinksToEvaluate = (db: Reader) =>
       selectFrom('paperRecord')
         .select(({fn}) => fn.min('paperRecord.recordedOn').as('day'))
         .whereRef('paperRecord.subjectId', '=', 'link.id')
-        .where('paperRecord.subject', '=', linkSubject)
+        .where('paperRecord.subject', '=', referralSubject)
         .where('paperRecord.fromPaper', '=', 1)
         .where('link.signature', 'is', null)
         .as('importedOn'),
@@ -39,7 +39,7 @@ const datedEntries = (db: Reader) =>
     )
     .orderBy('id')
 
-export async function linksToEvaluate(db: Reader, which: RecordBatch) {
+export async function loadReferralsForRuleCheck(db: Reader, which: RecordBatch) {
   if ('ids' in which && which.ids.length === 0) return []
   const links = await readBatch(selectLinksToEvaluate(db), 'link.id', which)
   const entries = await readInBatches(pluckIds(links), (ids) => datedEntries(db).where('linkId', 'in', ids))
@@ -47,4 +47,4 @@ export async function linksToEvaluate(db: Reader, which: RecordBatch) {
   return links.map((link) => ({...link, entries: entriesByLink.get(link.id) ?? []}))
 }
 
-export type LinkToEvaluate = Awaited<ReturnType<typeof linksToEvaluate>>[number]
+export type ReferralToEvaluate = Awaited<ReturnType<typeof loadReferralsForRuleCheck>>[number]

@@ -1,11 +1,11 @@
 import {can} from '#core'
-import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {linkRules, loadLinkDeadlines} from './clock.ts'
-import {linkSubject} from './link.ts'
-import {listLinkWaitingPeriods, missedAnswerOccurrences, reminderOccurrences} from './occurrences.ts'
-import {linkResolvingForm} from './resolving-forms.ts'
-import {linksToEvaluate} from './rule-subject.store.ts'
+import {loadReferralDeadlines, referralRules} from './clock.ts'
+import {referralSubject} from './link.ts'
+import {listMissedAnswerDeadlines, listReferralWaitingPeriods, listRequiredReminders} from './occurrences.ts'
+import {findFormToFixReferralBreach} from './resolving-forms.ts'
+import {loadReferralsForRuleCheck} from './rule-subject.store.ts'
 
 /**
  * Calculates the due date of the next reminder. Each interval in `pauses` is counted from the due date of the previous
@@ -20,7 +20,7 @@ const linkFacts: Subject = {
   name: 'service-link',
   label: {th: 'หนังสือส่งต่อของศูนย์ดำรงธรรม', en: 'Service Link letter'},
   facts: {
-    doneOn: occurrenceFacts.doneOn,
+    doneOn: recurringDutyDateFields.doneOn,
     matterReceivedOn: {type: 'date', label: {th: 'วันที่ศูนย์รับเรื่องหรือรับเรื่องคืน', en: 'day the matter came, or came back'}},
     sentOn: {type: 'date', label: {th: 'วันที่ส่งหนังสือ', en: 'day the letter was sent'}},
     agencyReceivedOn: {type: 'date', label: {th: 'วันที่หน่วยงานรับหนังสือ', en: 'day the agency received it'}},
@@ -58,26 +58,26 @@ const linkFacts: Subject = {
   },
 }
 
-export const linkRuleSubject: RuleSubject = {
+export const referralRuleSubject: RuleSubject = {
   subject: linkFacts,
-  record: linkSubject,
+  record: referralSubject,
   keeper: 'centre-head',
-  mend: linkResolvingForm,
+  mend: findFormToFixReferralBreach,
   // The permission check needs the referral's `hidden` flag. It is safe to assume 0 (not hidden), because compliance
   // results of hidden referrals are never shown to anyone.
-  mayMend: (ability, record) => can(ability, 'edit', linkSubject, {...record, hidden: 0}),
+  mayMend: (ability, record) => can(ability, 'edit', referralSubject, {...record, hidden: 0}),
   async facts(deps, which, on = null) {
-    const links = await linksToEvaluate(deps.db, which)
+    const links = await loadReferralsForRuleCheck(deps.db, which)
     if (links.length === 0) return []
-    const clock = await loadLinkDeadlines(deps, deps.db)
+    const clock = await loadReferralDeadlines(deps, deps.db)
     const today = on ?? deps.clock.today()
     return links.map((link) => {
-      const silences = listLinkWaitingPeriods(link, clock)
+      const silences = listReferralWaitingPeriods(link, clock)
       return {
         id: link.id,
         label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
         unitId: link.unitId,
-        owedBy: {unitId: link.agencyId, rules: [linkRules.report]},
+        owedBy: {unitId: link.agencyId, rules: [referralRules.report]},
         facts: {
           matterReceivedOn: link.readyOn,
           sentOn: link.sentOn,
@@ -90,8 +90,8 @@ export const linkRuleSubject: RuleSubject = {
           worded: link.asked === 1 ? 'request' : 'order',
         },
         occurrences: {
-          [linkRules.report]: missedAnswerOccurrences(link, silences, clock, today),
-          [linkRules.reminder]: reminderOccurrences(silences, clock, today),
+          [referralRules.report]: listMissedAnswerDeadlines(link, silences, clock, today),
+          [referralRules.reminder]: listRequiredReminders(silences, clock, today),
         },
       }
     })

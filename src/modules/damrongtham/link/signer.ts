@@ -5,14 +5,14 @@ import {
   findOpenDecision,
   formatOfficePosition,
   formatSignerNameLine,
-  letterSignature,
   listDecisionSteps,
+  loadLetterSignatureBlock,
   loadOfficeNames,
 } from '#services/approvals'
 import type {Day} from '#thai'
 import {listMatterBars, listMatterRoleHolders} from '../concern/concern.store.ts'
 import {barAppliesTo, filterUnbarredHolders} from '../concern/concern.ts'
-import {linkSigningOffices, linkSubject} from './link.ts'
+import {referralSignerPositions, referralSubject} from './link.ts'
 
 /**
  * Determines which position signs a matter's letters, and whom the matter concerns. `office` is null if it concerns
@@ -28,7 +28,7 @@ export async function resolveMatterSigner(db: Reader, matterId: string, day: Day
   // Skip the deputy governor unless an unbarred user has that role, because a province may have no deputy governor. The
   // other positions count as available even when vacant, because someone may be acting in them.
   const isAvailable = (office: string) => office !== 'deputy-governor' || free.some(({role}) => role === office)
-  const office = linkSigningOffices.find((each) => !isConcerned(each) && isAvailable(each)) ?? null
+  const office = referralSignerPositions.find((each) => !isConcerned(each) && isAvailable(each)) ?? null
   const heads = holders.filter(({role}) => role === 'unit-head')
   return {
     office,
@@ -57,7 +57,7 @@ type Letter = {unitId: string; day: Day; matter?: string}
  */
 export async function buildMatterSignature(deps: Deps, db: Reader, matterId: string, letter: Letter) {
   const {office, isSecret} = await resolveMatterSigner(db, matterId, letter.day)
-  if (!isSecret) return letterSignature(deps, db, letter)
+  if (!isSecret) return loadLetterSignatureBlock(deps, db, letter)
   const post = office
     ? formatOfficePosition(office, await loadOfficeNames(deps, db, letter.unitId))
     : `ตำแหน่ง ${'.'.repeat(40)}`
@@ -65,9 +65,9 @@ export async function buildMatterSignature(deps: Deps, db: Reader, matterId: str
 }
 
 /** Finds a referral's open approval request, with the position that must sign it. */
-export async function findPendingLinkApproval(db: Reader, linkId: string) {
-  const approvalRequest = await findOpenDecision(db, linkSubject, linkId)
+export async function findPendingReferralApproval(db: Reader, linkId: string) {
+  const approvalRequest = await findOpenDecision(db, referralSubject, linkId)
   return approvalRequest && {...approvalRequest, office: (await listDecisionSteps(db, approvalRequest.id))[0]?.office}
 }
 
-export type PendingLinkApproval = Awaited<ReturnType<typeof findPendingLinkApproval>>
+export type PendingReferralApproval = Awaited<ReturnType<typeof findPendingReferralApproval>>

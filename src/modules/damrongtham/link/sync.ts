@@ -8,44 +8,44 @@ import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {
-  listLinksByOrigin,
-  listLinksToClosedAgencies,
-  listMatterLinks,
-  listOutOfSyncLinkIds,
+  listMatterReferrals,
+  listOutOfSyncReferralIds,
+  listReferralsByOrigin,
+  listReferralsToDissolvedAgencies,
   loadOriginMatter,
   serviceLinks,
 } from './link.store.ts'
-import {isActiveLink, isSameRecipient, linkSubject} from './link.ts'
-import {addLinkEntry, lockLink, recallPendingLetter, refreshMatterState} from './lock.ts'
-import type {LinkEntryTable, LinkTable} from './tables.ts'
+import {isActiveReferral, isSameRecipient, referralSubject} from './link.ts'
+import {addReferralEntry, lockReferral, recallPendingLetter, refreshMatterState} from './lock.ts'
+import type {ReferralEntryTable, ReferralTable} from './tables.ts'
 
 const batchSize = 500
 
-export async function syncLinksWithMatters(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+export async function syncReferralsWithMatters(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const ids = [...new Set(events.map(({subjectId}) => subjectId))]
   for (let from = 0; from < ids.length; from += batchSize)
-    for (const id of await listOutOfSyncLinkIds(tx.db, ids.slice(from, from + batchSize)))
+    for (const id of await listOutOfSyncReferralIds(tx.db, ids.slice(from, from + batchSize)))
       await syncLinkWithMatter(tx, id)
   await tx.flush()
 }
 
 async function syncLinkWithMatter(tx: Tx, id: string): Promise<void> {
-  const {matter, link} = await lockLink(tx, id)
+  const {matter, link} = await lockReferral(tx, id)
   if (link.originId !== matter.id && (await loadOriginMatter(tx.db, link)).state !== 'joined') {
     await moveLinkToMatter(tx, link, link.originId)
     return refreshMatterState(tx, matter.id)
   }
   if (isMatterOpen(matter)) return
   if (matter.state === 'handed-over') {
-    await deleteRecordDispatches(tx.db, linkSubject, [link.id])
+    await deleteRecordDispatches(tx.db, referralSubject, [link.id])
     return endLink(tx, link, 'matter-ended', {past: 1, hidden: 1})
   }
   if (matter.state === 'joined' && matter.joinedToId !== null) return moveLinkToMatter(tx, link, matter.joinedToId)
   return endLink(tx, link, matter.outcome === 'withdrawn' ? 'matter-withdrawn' : 'matter-ended', {past: 1})
 }
 
-async function endLink(tx: Tx, link: LinkTable, kind: LinkEntryTable['kind'], changes: Partial<LinkTable>) {
-  if (isActiveLink(link)) await addLinkEntry(tx, link, {kind}, {...changes, state: 'ended'})
+async function endLink(tx: Tx, link: ReferralTable, kind: ReferralEntryTable['kind'], changes: Partial<ReferralTable>) {
+  if (isActiveReferral(link)) await addReferralEntry(tx, link, {kind}, {...changes, state: 'ended'})
   else await serviceLinks.change(tx, link, changes, 'followed')
 }
 
@@ -53,9 +53,9 @@ async function endLink(tx: Tx, link: LinkTable, kind: LinkEntryTable['kind'], ch
  * Moves a referral to another matter. If the same agency is already working on that matter, an unanswered referral
  * ends, so that the agency answers only once.
  */
-async function moveLinkToMatter(tx: Tx, link: LinkTable, matterId: string): Promise<void> {
+async function moveLinkToMatter(tx: Tx, link: ReferralTable, matterId: string): Promise<void> {
   const matter = await matters.locked(tx, matterId, null)
-  const hasBoth = (await listMatterLinks(tx.db, matterId)).some(
+  const hasBoth = (await listMatterReferrals(tx.db, matterId)).some(
     (other) => other.state === 'sent' && isSameRecipient(other, link),
   )
   if (hasBoth && link.state !== 'answered') await endLink(tx, link, 'matter-joined', {matterId})
@@ -67,13 +67,13 @@ async function moveLinkToMatter(tx: Tx, link: LinkTable, matterId: string): Prom
  * Updates a matter's referrals after its receipt date or number is corrected. The sending deadline runs from the new
  * date, and letters awaiting signature are recalled because they show the old values.
  */
-export async function syncLinksWithReceipt(
+export async function syncReferralsWithReceipt(
   tx: Tx,
   before: MatterTable,
   receivedOn: Day,
   isRenumbered: boolean,
 ): Promise<void> {
-  for (const link of await listLinksByOrigin(tx.db, before.id)) {
+  for (const link of await listReferralsByOrigin(tx.db, before.id)) {
     const readyOn = link.readyOn === before.receivedOn ? receivedOn : link.readyOn
     const changes = {
       readyOn,
@@ -101,14 +101,14 @@ async function findCurrentSuccessor({db, today}: Tx, unitId: string): Promise<Su
  * Moves the referrals of closed agencies to their successors, keeping the due date. Without a successor, the referral
  * returns to the centre.
  */
-export async function reassignClosedAgencyLinks(tx: Tx): Promise<void> {
-  for (const {id} of await listLinksToClosedAgencies(tx.db, tx.today)) {
-    const {link} = await lockLink(tx, id)
+export async function reassignClosedAgencyReferrals(tx: Tx): Promise<void> {
+  for (const {id} of await listReferralsToDissolvedAgencies(tx.db, tx.today)) {
+    const {link} = await lockReferral(tx, id)
     const successor = await findCurrentSuccessor(tx, link.agencyId ?? '')
     const body = successor && {agencyId: successor.id, agencyName: successor.name}
-    if (body) await addLinkEntry(tx, link, {kind: 'moved', ...body}, body)
+    if (body) await addReferralEntry(tx, link, {kind: 'moved', ...body}, body)
     else if (link.state === 'sent')
-      await addLinkEntry(tx, link, {kind: 'dissolved'}, {state: 'not-ours', lastNewsOn: tx.today})
+      await addReferralEntry(tx, link, {kind: 'dissolved'}, {state: 'not-ours', lastNewsOn: tx.today})
     await refreshMatterState(tx, link.matterId)
   }
   await tx.flush()

@@ -3,8 +3,8 @@ import type {Day} from '#thai'
 
 declare module '#core' {
   interface Database {
-    link: LinkTable
-    linkEntry: LinkEntryTable
+    link: ReferralTable
+    linkEntry: ReferralEntryTable
   }
 }
 
@@ -14,9 +14,17 @@ type Recorded = {id: string; recordedAt: string; recordedByName: string}
  * The state of a referral. `returned` is any draft, including a letter that was sent back or recalled. `not-ours` means
  * that the agency returned the referral as outside its remit; it then becomes `passed-on` or `ended`.
  */
-export type LinkState = 'proposed' | 'returned' | 'sent' | 'answered' | 'not-ours' | 'checked' | 'passed-on' | 'ended'
+export type ReferralState =
+  | 'proposed'
+  | 'returned'
+  | 'sent'
+  | 'answered'
+  | 'not-ours'
+  | 'checked'
+  | 'passed-on'
+  | 'ended'
 
-export type LinkTable = Recorded & {
+export type ReferralTable = Recorded & {
   /** The ID of the province. */
   unitId: string
   /**
@@ -46,7 +54,7 @@ export type LinkTable = Recorded & {
    * (`needed`).
    */
   informant: 'blank' | 'agreed' | 'needed'
-  state: LinkState
+  state: ReferralState
   /**
    * Set to 1 when the referral's matter ends. If the matter is later reopened, referrals with this flag are ignored in
    * deriving the matter's status.
@@ -75,7 +83,7 @@ export type LinkTable = Recorded & {
 }
 
 /** The types of referral entry that users record through a form. */
-export type LinkActName =
+export type ReferralEntryTypeName =
   | 'receipt'
   | 'progress'
   | 'answer'
@@ -87,9 +95,16 @@ export type LinkActName =
   | 'disclosed'
   | 'revealed'
 
-export type LinkEntryTable = Recorded & {
+export type ReferralEntryTable = Recorded & {
   linkId: string
-  kind: LinkActName | 'reminder' | 'moved' | 'dissolved' | 'matter-ended' | 'matter-withdrawn' | 'matter-joined'
+  kind:
+    | ReferralEntryTypeName
+    | 'reminder'
+    | 'moved'
+    | 'dissolved'
+    | 'matter-ended'
+    | 'matter-withdrawn'
+    | 'matter-joined'
   onDay: Day
   words: string | null
   /** 1 if the centre recorded the entry from the agency's letter. */

@@ -1,8 +1,8 @@
 // Lists and counts the referrals that await action, for users' tasks.
 import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
-import {linkListColumns} from './link.store.ts'
-import {activeLinkStates, linkStatesAwaitingCentre, linkSubject} from './link.ts'
+import {referralListColumns} from './link.store.ts'
+import {activeReferralStates, referralStatesAwaitingCentre, referralSubject} from './link.ts'
 
 const earliestDueQuery = cachedQuery(
   (
@@ -12,17 +12,17 @@ const earliestDueQuery = cachedQuery(
     db
       .selectFrom('link')
       .where(rows)
-      .select(linkListColumns)
+      .select(referralListColumns)
       .where('state', 'in', states)
       .orderBy('dueOn')
       .orderBy('id')
       .limit(most),
 )
 
-export const listLinksAwaitingAction = (db: Reader, ability: Ability, action: 'answer' | 'edit', most: number) =>
+export const listReferralsAwaitingAction = (db: Reader, ability: Ability, action: 'answer' | 'edit', most: number) =>
   earliestDueQuery(db, {
-    rows: visible(ability, action, linkSubject, 'link'),
-    states: action === 'answer' ? ['sent'] : linkStatesAwaitingCentre,
+    rows: visible(ability, action, referralSubject, 'link'),
+    states: action === 'answer' ? ['sent'] : referralStatesAwaitingCentre,
     most,
   })
 
@@ -37,25 +37,25 @@ const activeCountsQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCond
       eb.fn.count<number>(eb.case().when('reminders', '>', 0).then(1).end()).as('reminded'),
       eb.fn.min('dueOn').as('firstDueOn'),
     ])
-    .where('state', 'in', activeLinkStates)
+    .where('state', 'in', activeReferralStates)
     .groupBy('state'),
 )
 
-export const countActiveLinksByState = (db: Reader, ability: Ability, today: Day) =>
-  activeCountsQuery(db, {rows: visible(ability, 'open', linkSubject, 'link'), today})
+export const countActiveReferralsByState = (db: Reader, ability: Ability, today: Day) =>
+  activeCountsQuery(db, {rows: visible(ability, 'open', referralSubject, 'link'), today})
 
-export async function hasReadableLink(db: Reader, ability: Ability): Promise<boolean> {
+export async function hasReadableReferral(db: Reader, ability: Ability): Promise<boolean> {
   const readable = db
     .selectFrom('link')
     .select('id')
-    .where(visible(ability, 'open', linkSubject, 'link'))
+    .where(visible(ability, 'open', referralSubject, 'link'))
   return (await readable.limit(1).executeTakeFirst()) !== undefined
 }
 
 /**
  * Lists the sent referrals that `countActiveReferralsByState` counts as overdue or reminded, earliest due date first.
  */
-export const listLinksToChase = (
+export const listReferralsNeedingFollowUp = (
   db: Reader,
   ability: Ability,
   bucket: 'overdue' | 'reminded',
@@ -65,7 +65,7 @@ export const listLinksToChase = (
   db
     .selectFrom('link')
     .select(['id', 'title', 'agencyName', 'dueOn'])
-    .where(visible(ability, 'open', linkSubject, 'link'))
+    .where(visible(ability, 'open', referralSubject, 'link'))
     .where('state', '=', 'sent')
     .where((is) => (bucket === 'overdue' ? is('dueOn', '<', today) : is('reminders', '>', 0)))
     .orderBy('dueOn')

@@ -1,21 +1,21 @@
 import {canSome, type Module} from '#core'
 import {buildOverdueByAgency} from '#services/briefing'
-import {countTask, loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskTone} from '#services/tasks'
-import {countOverdueLinksByAgency, type LinkListFilter, loadLinkApprovalOutcomes} from './link.store.ts'
-import {isLinkOverdue, linkPath, linkSubject, linksPath} from './link.ts'
-import {countActiveLinksByState, listLinksAwaitingAction, listLinksToChase} from './tasks.store.ts'
+import {buildSummaryTask, loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskTone} from '#services/tasks'
+import {countOverdueReferralsByAgency, loadReferralApprovalOutcomes, type ReferralListFilter} from './link.store.ts'
+import {isReferralOverdue, referralPath, referralSubject, serviceLinksPath} from './link.ts'
+import {countActiveReferralsByState, listReferralsAwaitingAction, listReferralsNeedingFollowUp} from './tasks.store.ts'
 
 /** The maximum number of referrals shown as tasks. The rest appear only in the list of referrals. */
 const maxTasks = 30
 
-export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const referralTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const waiting = (action: 'answer' | 'edit') =>
-    canSome(ability, action, linkSubject) ? listLinksAwaitingAction(db, ability, action, maxTasks) : []
+    canSome(ability, action, referralSubject) ? listReferralsAwaitingAction(db, ability, action, maxTasks) : []
   const rows = (await Promise.all([waiting('answer'), waiting('edit')])).flat()
-  const endings = await loadLinkApprovalOutcomes(db, rows)
+  const endings = await loadReferralApprovalOutcomes(db, rows)
   return rows.map((link): Task => {
     const {state, title, agencyName, lastNewsOn} = link
-    const href = linkPath(link.id)
+    const href = referralPath(link.id)
     if (state !== 'sent') {
       const about = {key: 'link.task.about', values: {title, of: agencyName}}
       if (state === 'returned' && !endings.has(link.id)) return {label: {key: 'link.task.draft'}, about, href}
@@ -25,7 +25,7 @@ export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
     const taskKind = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
     const about = {key: 'link.task.about', values: {title, of: link.letter ?? ''}}
     // A new referral is listed by its arrival date, so that it gets attention now instead of near its due date.
-    const isNew = taskKind === 'receipt' && !isLinkOverdue(link, clock.today())
+    const isNew = taskKind === 'receipt' && !isReferralOverdue(link, clock.today())
     const days = isNew ? {cameOn: link.sentOn ?? clock.today()} : {dueOn: link.dueOn}
     return {
       label: {key: `link.task.${taskKind}`},
@@ -37,20 +37,20 @@ export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
   })
 }
 
-export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
-  const counts = await countActiveLinksByState(db, ability, clock.today())
+export const loadReferralSummaryTasks: ReadTasks = async ({db, clock}, {ability}) => {
+  const counts = await countActiveReferralsByState(db, ability, clock.today())
   const sent = counts.find(({state}) => state === 'sent')
   const proposed = counts.find(({state}) => state === 'proposed')
-  const task = (bucket: LinkListFilter, count: number | undefined, tone: TaskTone): Task[] =>
-    countTask(`link.tile.${bucket}`, Number(count), `${linksPath}?show=${bucket}`, {tone})
-  const canEdit = canSome(ability, 'edit', linkSubject)
+  const task = (bucket: ReferralListFilter, count: number | undefined, tone: TaskTone): Task[] =>
+    buildSummaryTask(`link.tile.${bucket}`, Number(count), `${serviceLinksPath}?show=${bucket}`, {tone})
+  const canEdit = canSome(ability, 'edit', referralSubject)
   const toChase = {label: {key: 'link.tile.chase'}, tone: 'breached', dueOn: sent?.firstDueOn ?? null} as const
   const itemsOf = (bucket: 'overdue' | 'reminded') =>
     loadTaskItems(canEdit ? Number(sent?.[bucket] ?? 0) : 0, async () =>
-      (await listLinksToChase(db, ability, bucket, clock.today(), maxTaskItems)).map(
+      (await listReferralsNeedingFollowUp(db, ability, bucket, clock.today(), maxTaskItems)).map(
         ({id, title, agencyName, dueOn}) => ({
           about: {key: 'link.task.about', values: {title, of: agencyName}},
-          form: linkPath(id),
+          form: referralPath(id),
           ...(bucket === 'overdue' && {dueOn}),
         }),
       ),
@@ -69,10 +69,10 @@ export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
 }
 
 /** Lists the agencies with overdue answers for the Monday briefing, without any details of the matters. */
-export const overdueLinksBriefing: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
-  if (!canSome(ability, 'open', linkSubject)) return []
-  const href = `${linksPath}?show=overdue`
-  const late = (await countOverdueLinksByAgency(db, ability, from)).map(({agency, late}) => ({
+export const overdueReferralsBriefing: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
+  if (!canSome(ability, 'open', referralSubject)) return []
+  const href = `${serviceLinksPath}?show=overdue`
+  const late = (await countOverdueReferralsByAgency(db, ability, from)).map(({agency, late}) => ({
     agency,
     count: Number(late),
     href,

@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
@@ -39,7 +39,9 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   const params = person === null ? parseMatterListQuery(parseQueryParams(ctx)) : {}
   const source = matterListSource(deps.db, caller.ability, params, t)
   // A search by petitioner has no URL of its own, so it offers no columns for sorting or counting.
-  const list = await arrangeList(ctx, person === null ? source : {...source, columns: []}, {pageSize: matterPageSize})
+  const list = await applyListSortAndGrouping(ctx, person === null ? source : {...source, columns: []}, {
+    pageSize: matterPageSize,
+  })
   const [rows, lists] = await Promise.all([
     person === null
       ? (list.rows ?? listMattersOnPage(deps.db, caller.ability, params))

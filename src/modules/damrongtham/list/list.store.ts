@@ -1,7 +1,7 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, type Action, cachedQuery, likePattern, type Reader, visible, withoutIndex} from '#core'
 import {createObjectCache} from '#lib'
-import {comparedLength, searchText} from '#thai'
+import {buildNormalisedSearchText, maxSimilarityTextLength} from '#thai'
 import {type MatterState, matterSubject, openMatterStates} from '../matter/matter.ts'
 import type {MatterTable, PetitionerTable} from '../matter/tables.ts'
 import {type MatterListQuery, type MatterNumber, matterPageSize, noDistrictFilter, parseMatterNumber} from './list.ts'
@@ -53,7 +53,7 @@ export function buildMatterQueryValues({q = '', year, state, district, ...same}:
     ...(state && (state === 'open' ? {open: 1} : {state})),
     ...(district && (district === noDistrictFilter ? {unplaced: 1} : {district})),
     ...number,
-    ...Object.fromEntries(words.map((word, at) => [`word ${at}`, likePattern(searchText(word))])),
+    ...Object.fromEntries(words.map((word, at) => [`word ${at}`, likePattern(buildNormalisedSearchText(word))])),
   }
 }
 
@@ -142,7 +142,7 @@ const maxComparedMatters = 300
 /** The latest matters of a district and those without a place, with the beginning of their text. */
 export const listRecentDistrictMatters = (db: Reader, ability: Ability, district: string | null) =>
   selectVisibleMatters(db, ability)
-    .select(sql<string>`substr(what, 1, ${sql.lit(comparedLength)})`.as('what'))
+    .select(sql<string>`substr(what, 1, ${sql.lit(maxSimilarityTextLength)})`.as('what'))
     .where(withoutIndex(sql`state <> ${'joined' satisfies MatterState}`))
     .$if(district !== null, (query) =>
       query.where((where) => where.or([where('district', '=', district), where('district', 'is', null)])),

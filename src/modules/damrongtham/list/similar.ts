@@ -1,6 +1,6 @@
 // Searches for earlier matters from the same petitioner, and for similar matters.
 import {type Ability, type Caller, type Deps, type Reader, recordReadAccess} from '#core'
-import {createSimilarityTest, searchText} from '#thai'
+import {buildNormalisedSearchText, createSimilarityTest} from '#thai'
 import {matters} from '../matter/matter.store.ts'
 import {buildPetitionerIndexes, type PetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -43,7 +43,9 @@ export async function findSimilarMatters(
   text: MatterText,
   limit: number,
 ): Promise<MatterListRow[]> {
-  const parts = [text.title, text.what].map((each) => searchText(each)).filter(({length}) => length >= minSearchLength)
+  const parts = [text.title, text.what]
+    .map((each) => buildNormalisedSearchText(each))
+    .filter(({length}) => length >= minSearchLength)
   const isPlaced = Boolean(text.topic && text.subdistrict)
   if (parts.length === 0 && !isPlaced) return []
   const latest = await listRecentDistrictMatters(db, ability, text.district)

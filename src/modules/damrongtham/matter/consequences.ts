@@ -6,17 +6,22 @@ import {loadAnswerDeadlineCalculator} from '../notification/deadline.ts'
 import {matterById} from '../tell/tell.store.ts'
 import {matterNumber, matterStateBadge} from './matter.ts'
 
-export const dayConsequence = (label: string, day: Day | null, t: Translate): Consequence => ({
+export const buildDatePreviewRow = (label: string, day: Day | null, t: Translate): Consequence => ({
   label: t(label),
   value: day && t('centreCorrection.day', {day}),
 })
 
-export async function matterConsequences(deps: Deps, db: Reader, id: string, t: Translate): Promise<Consequence[]> {
+export async function describeMatterCorrectionEffects(
+  deps: Deps,
+  db: Reader,
+  id: string,
+  t: Translate,
+): Promise<Consequence[]> {
   const matter = await matterById(db, id)
   return [
     {label: t('matter.field.number'), value: matterNumber(matter)},
     {label: t('centreCorrection.matterState'), value: matterStateBadge(matter, t).label},
-    dayConsequence('telling.dueOn', (await loadAnswerDeadlineCalculator(deps, db))(matter), t),
-    dayConsequence('matter.field.toldOn', matter.toldOn, t),
+    buildDatePreviewRow('telling.dueOn', (await loadAnswerDeadlineCalculator(deps, db))(matter), t),
+    buildDatePreviewRow('matter.field.toldOn', matter.toldOn, t),
   ]
 }

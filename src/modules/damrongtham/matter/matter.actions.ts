@@ -9,8 +9,8 @@ import {
   quarantineUncleanFiles,
   removeFile,
 } from '#services/files'
-import {newReceiptCode, receiptHash} from '#services/portal'
-import {fiscalYearOf, searchText} from '#thai'
+import {hashReceiptCode, newReceiptCode} from '#services/portal'
+import {buildNormalisedSearchText, fiscalYearOf} from '#thai'
 import type {Upload} from '#web'
 import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
 import type {MatterBar} from '../concern/concern.ts'
@@ -28,7 +28,7 @@ export type NewMatter = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state'
 
 /** Builds a matter's `searchText` column. Update that column whenever `title`, `what` or `spot` changes. */
 export const buildMatterSearchText = ({title, what, spot}: Pick<NewMatter, 'title' | 'what' | 'spot'>): string =>
-  searchText(title, spot ?? '', what.slice(0, 2000))
+  buildNormalisedSearchText(title, spot ?? '', what.slice(0, 2000))
 
 /**
  * Creates a matter under the next number of its fiscal year, unless `entry` has a number. The caller must check
@@ -73,11 +73,11 @@ export async function createMatter(
   else await barMentionedPeople(tx, {id, unitId}, `${entry.title}\n${entry.what}`)
   await petitioners.insert(tx, {
     matterId: id,
-    receiptHash: receiptHash(keys, code),
+    receiptHash: hashReceiptCode(keys, code),
     ...(identity && encryptPetitionerIdentity(keys, id, identity)),
   })
   const open = isProtectedPetitioner(entry)
-    ? await sealUncleanedUploads(tx, keys, id, await cleanUploads(uploads))
+    ? await quarantineMatterUploads(tx, keys, id, await cleanUploads(uploads))
     : uploads
   await attachUploads(tx, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
   return {matter: await matters.locked(tx, id, null), code}
@@ -88,8 +88,12 @@ export async function createMatter(
  * confidential files.
  * @returns the remaining uploads, which may be attached to the matter
  */
-export const sealUncleanedUploads = (tx: Tx, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>
-  quarantineUncleanFiles(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
+export const quarantineMatterUploads = (
+  tx: Tx,
+  keys: Deps['keys'],
+  matterId: string,
+  files: readonly CleanedUpload[],
+) => quarantineUncleanFiles(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
 
 type Note = Pick<MatterNoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
 

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {showDestroyedRecord} from '#services/disposal'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
-import {historyModel, loadTimeline} from '#services/history'
+import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {type Ctx, loadRecordPanels, type Routes, show, translatorFor} from '#web'
 import {concernSection} from '../concern/concern.routes.ts'
 import {consumerSection} from '../consumer/consumer.page.ts'
@@ -9,7 +9,7 @@ import {petitionerSection, relatedSection} from '../desk/desk.sections.ts'
 import {visitSection} from '../field/visit.routes.ts'
 import {showHandedOverMatter} from '../handover/handover.routes.ts'
 import {listJoinedMatterAdditions} from '../joining/joining.store.ts'
-import {linkSection} from '../link/link.page.ts'
+import {referralSection} from '../link/link.page.ts'
 import {outingSection} from '../mobile/outing.page.ts'
 import {petitionerNotificationSection} from '../notification/notification.page.ts'
 import {externalNumbersSection} from '../outside/outside.page.ts'
@@ -27,7 +27,7 @@ const sections: MatterSection[] = [
   concernSection,
   triageSection,
   petitionerNotificationSection,
-  linkSection,
+  referralSection,
   consumerSection,
   visitSection,
   outingSection,
@@ -63,5 +63,5 @@ async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
     loadTimeline(deps, caller, matterSubject, id, lang, 5),
   ])
   const page = matterPage(reading, {added, notes, files, noteFiles})
-  show(ctx, deps, 'damrongtham/matter/show', {...page, panels, ...historyModel(history)})
+  show(ctx, deps, 'damrongtham/matter/show', {...page, panels, ...toHistoryViewModel(history)})
 }

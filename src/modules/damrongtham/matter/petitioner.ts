@@ -1,6 +1,6 @@
 // The petitioner is the person who brought a matter. The name and contact details are stored encrypted.
 import {blindIndex, type Keys, readJson, seal, unseal} from '#lib'
-import {listPhoneNumbers, nameWithoutTitle, searchText} from '#thai'
+import {buildNormalisedSearchText, listPhoneNumbers, nameWithoutTitle} from '#thai'
 import type {MatterTable, PetitionerTable} from './tables.ts'
 
 export type PetitionerIdentity = Record<'name' | 'address' | 'phone' | 'email', string | null>
@@ -38,7 +38,7 @@ export function buildPetitionerIndexes(keys: Keys, {name, phone}: Pick<Petitione
   const index = (purpose: string, text: string) => (text === '' ? null : blindIndex(keys, purpose, text))
   const [first = '', second = ''] = listPhoneNumbers(phone ?? '')
   return {
-    nameIndex: index('petitioner name', searchText(nameWithoutTitle(name ?? ''))),
+    nameIndex: index('petitioner name', buildNormalisedSearchText(nameWithoutTitle(name ?? ''))),
     phoneIndex: index('petitioner phone', first),
     otherPhoneIndex: index('petitioner phone', second),
   }
@@ -71,7 +71,7 @@ export function decryptPetitionerIdentity(
  * After a user asks to see a petitioner's identity, the number of minutes for which that user can also open documents
  * that may identify the petitioner: addressed letters, encrypted files and scans.
  */
-export const revealMinutes = 15
+export const identityAccessMinutes = 15
 
-export const revealWindowStart = (now: string): string =>
-  new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()
+export const getIdentityAccessWindowStart = (now: string): string =>
+  new Date(Date.parse(now) - identityAccessMinutes * 60_000).toISOString()

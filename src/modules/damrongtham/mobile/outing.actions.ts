@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {readSetting} from '#services/settings'
 import {addYears, type Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {savePictures} from '../field/pictures.ts'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -20,13 +20,13 @@ const maxYearsFromToday = 5
 export function validateOutingDate(day: Day | undefined, today: Day, own?: OutingTable): Problem[] {
   if (day === undefined || day === own?.onDay) return []
   if (day < addYears(today, -maxYearsFromToday) || day > addYears(today, maxYearsFromToday))
-    return [problemAt('onDay', 'outing.problem.farAway', {years: maxYearsFromToday})]
-  return own?.state === 'held' && day > today ? [problemAt('onDay', 'outing.problem.heldAhead')] : []
+    return [buildFieldError('onDay', 'outing.problem.farAway', {years: maxYearsFromToday})]
+  return own?.state === 'held' && day > today ? [buildFieldError('onDay', 'outing.problem.heldAhead')] : []
 }
 
 export const validateOutingPostponement = (day: Day | undefined, today: Day, outing: OutingTable): Problem[] =>
   day === outing.onDay && outing.state === 'planned'
-    ? [problemAt('onDay', 'outing.problem.sameDay')]
+    ? [buildFieldError('onDay', 'outing.problem.sameDay')]
     : validateOutingDate(day, today)
 
 function buildOutingColumns({place, ...input}: OutingPlanInput) {
@@ -73,7 +73,7 @@ export function assertOutingReportable({state, onDay}: OutingTable, today: Day):
 }
 
 /** Records or corrects how many people an outing served, and marks the outing as held. */
-export async function reportOuting(tx: Tx, id: string, {people, remarks, ...input}: OutingResultInput) {
+export async function recordOutingResults(tx: Tx, id: string, {people, remarks, ...input}: OutingResultInput) {
   const outing = await outings.lockForUpdate(tx, id, 'edit', input.version)
   assertOutingReportable(outing, tx.today)
   const counts = new Map(input.served.map(({key, count}) => [key, count]))

@@ -30,7 +30,7 @@ export type OutingCancellationInput = VersionedInput<typeof outingCancellationFi
 export const outingPostponementFields = {onDay: field.plannedDay(), ...outingCancellationFields}
 export type OutingPostponementInput = VersionedInput<typeof outingPostponementFields>
 
-export function serviceCountRows(services: readonly string[]) {
+export function buildServiceCountFields(services: readonly string[]) {
   const byKey = new Map(services.map((service) => [serviceKey(service), service]))
   return field.rows({
     keys: [...byKey.keys()],
@@ -47,7 +47,7 @@ export function serviceCountRows(services: readonly string[]) {
 
 export const outingResultFields = {
   people: field.integer(0, maxPeople, {help: true}),
-  served: serviceCountRows([]),
+  served: buildServiceCountFields([]),
   remarks: field.textarea(8000, {help: true, optional: true}),
   ...pictureFields,
 }

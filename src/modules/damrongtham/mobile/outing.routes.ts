@@ -3,7 +3,7 @@ import {notFound, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {showDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {historyModel, loadTimeline} from '#services/history'
+import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, fiscalYearOf, type Lang} from '#thai'
@@ -18,19 +18,19 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {hasUnparsedField, matterForms, matterSubpath, titleAndButton} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {pictureWidgets, validatePictures} from '../field/pictures.ts'
+import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
 import {loadCentreLists} from '../lists.ts'
 import * as act from './outing.actions.ts'
 import {
+  buildServiceCountFields,
   outingCancellationFields,
   outingPlaceField,
   outingPlanFields,
   outingPostponementFields,
   outingResultFields,
-  serviceCountRows,
 } from './outing.fields.ts'
 import {outingCrumbs, outingName, outingPage, outingYearPage, outingYearPath} from './outing.page.ts'
 import {
@@ -114,9 +114,11 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     requireOpen: (outing) => act.assertOutingReportable(outing, clock.today()),
     fields: outingResultFields,
     adapt: async (outing) => ({
-      served: serviceCountRows(listOutingServices(await readSetting(db, 'centre.services', clock.today()), outing)),
+      served: buildServiceCountFields(
+        listOutingServices(await readSetting(db, 'centre.services', clock.today()), outing),
+      ),
     }),
-    widgets: async ({id}, t) => pictureWidgets(await listFileViews(deps, outingSubject, id, t)),
+    widgets: async ({id}, t) => buildPictureRemovalOptions(await listFileViews(deps, outingSubject, id, t)),
     values: (outing) => ({
       ...outing,
       ...Object.fromEntries(
@@ -126,10 +128,10 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     check: async ({people = Infinity, served = [], ...input}) => [
       ...served
         .filter(({count}) => (count ?? 0) > people)
-        .map(({key}) => problemAt(`served-${key}`, 'outing.problem.moreThanAll', {people})),
+        .map(({key}) => buildFieldError(`served-${key}`, 'outing.problem.moreThanAll', {people})),
       ...(await validatePictures(deps, input)),
     ],
-    run: (tx, {id}, input, {version}) => act.reportOuting(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.recordOutingResults(tx, id, {...input, version}),
   })
 
   const matterForm = matterForms(router, deps, 'outing')
@@ -221,5 +223,5 @@ async function showOuting(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const page = await readOuting(ctx, deps, lang)
   const history = await loadTimeline(deps, caller, outingSubject, page.id, lang, 5)
-  show(ctx, deps, 'damrongtham/mobile/show', {...page, ...historyModel(history)})
+  show(ctx, deps, 'damrongtham/mobile/show', {...page, ...toHistoryViewModel(history)})
 }

@@ -11,10 +11,10 @@ import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {type MatterOutcome, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {updateMatterTimelines, validateMatterActDate} from '../report/timeline.store.ts'
+import {updateMatterTimelines, validateMatterActionDate} from '../report/timeline.store.ts'
 import {
+  fieldErrorIf,
   listPetitionerChannels,
-  problemIf,
   redactOtherPetitioners,
   savePetitionerNotification,
   voidMatterResults,
@@ -23,7 +23,7 @@ import {
 import type {MatterClosingInput} from './notification.fields.ts'
 import {findResultNotification} from './notification.store.ts'
 import {
-  closingRestrictionKey,
+  getClosingRestrictionMessageKey,
   listClosingOutcomes,
   matterClosingPermission,
   type PetitionerChannel,
@@ -44,8 +44,8 @@ export const validateMatterEnding = (
   {outcome, words: text, elsewhere}: MatterEnding,
   hasResult: boolean,
 ): Problem[] => [
-  ...problemIf('words', 'closing.problem.why', text === null && !needsNoText(outcome, hasResult)),
-  ...problemIf(
+  ...fieldErrorIf('words', 'closing.problem.why', text === null && !needsNoText(outcome, hasResult)),
+  ...fieldErrorIf(
     'elsewhere',
     'closing.problem.where',
     elsewhere === null && ['not-solved', 'referred'].includes(outcome),
@@ -62,18 +62,18 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterC
   const ends = listClosingOutcomes(matter)
   if (!ends.includes(input.outcome))
     throw conflict(
-      `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : closingRestrictionKey(matter)}`,
+      `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : getClosingRestrictionMessageKey(matter)}`,
     )
   const isMediated = ['invitation', 'record', 'agreement'].includes((await loadNextDisputeStep(tx.db, id)) ?? '')
   const {closedOn} = input
   const problems = [
-    ...problemIf(
+    ...fieldErrorIf(
       'closedOn',
       'telling.problem.day',
       !!closedOn && (closedOn > tx.today || closedOn < matter.receivedOn),
     ),
     // A dispute that mediation did not settle must go to the sub-committee, so it cannot be closed as unsolved.
-    ...problemIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
+    ...fieldErrorIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
     ...validateMatterEnding(input, (await findResultNotification(tx.db, id)) !== undefined),
   ]
   if (problems.length > 0) throw invalid(problems)
@@ -136,7 +136,7 @@ export async function reopenMatter(
   const matter = await matters.lockForUpdate(tx, id, 'settle', input.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
   const onDay = input.reopenedOn ?? tx.today
-  const problems = await validateMatterActDate(tx, matter, 'reopenedOn', onDay)
+  const problems = await validateMatterActionDate(tx, matter, 'reopenedOn', onDay)
   if (problems.length > 0) throw invalid(problems)
   await voidMatterResults(tx, id)
   await addMatterNote(tx, deps, matter, {kind: 'reopened', onDay, words: input.words})

@@ -3,9 +3,9 @@
 import type {Deps, Reader} from '#core'
 import {orNotFound} from '#lib'
 import {linesToBlocks, loadOfficeNames, toDocumentView} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay} from '#thai'
-import {requireMatterAuthor} from '../letters/authorship.ts'
+import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {buildMatterSignature} from '../link/signer.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {findLetterNotification} from './notification.store.ts'
@@ -28,7 +28,7 @@ export async function buildPetitionerLetter(deps: Deps, db: Reader, id: string) 
   const about = subjectLabels[telling.what]
   const received = formatDay(telling.receivedOn, 'th', 'long')
   const {unitId, matterId, onDay: day} = telling
-  const {document, wording} = shippedBody({
+  const {document, wording} = buildBodyFromStandardWording({
     kind: templateName,
     unitId,
     shipped: defaultWording,
@@ -56,7 +56,7 @@ export const petitionerLetterTemplate: DocumentTemplate = {
   draw: buildPetitionerLetter,
   async requireAuthor(deps, db, caller, id) {
     const {matterId, withdrawnOn} = orNotFound(await findLetterNotification(db, id))
-    const author = await requireMatterAuthor(deps, db, caller, matterId)
+    const author = await requireMatterLetterEditor(deps, db, caller, matterId)
     return {...author, href: petitionerLetterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
   },
   // Imported lazily to avoid a cycle, because the actions import this template.

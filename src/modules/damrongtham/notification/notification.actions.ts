@@ -1,7 +1,7 @@
 import type {Deps, Reader, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import type {Upload} from '#web'
 import {assertSignedBetween, type LetterNumbering, letterNumberingReason} from '../letters/numbering.ts'
 import {addMatterNote, lockEditableMatter} from '../matter/matter.actions.ts'
@@ -55,7 +55,9 @@ export async function listPetitionerChannels(
 
 /** Whether the matter's petitioner has already been notified with this text. */
 export const wasPetitionerNotified = async (db: Reader, matterId: string, text: string): Promise<boolean> =>
-  (await listMatterNotesByKind(db, [matterId], ['told'])).some((note) => searchText(note.words) === searchText(text))
+  (await listMatterNotesByKind(db, [matterId], ['told'])).some(
+    (note) => buildNormalisedSearchText(note.words) === buildNormalisedSearchText(text),
+  )
 
 /** Returns the text as this matter's petitioner may read it, with the petitioners of joined matters redacted. */
 export const redactOtherPetitioners = async (
@@ -65,7 +67,7 @@ export const redactOtherPetitioners = async (
   text: string,
 ): Promise<string> => createPetitionerRedactor(text, await listJoinedPetitioners(db, keys, matter))(matter.id)
 
-export const problemIf = (field: string, key: string, isSo: boolean): Problem[] =>
+export const fieldErrorIf = (field: string, key: string, isSo: boolean): Problem[] =>
   isSo ? [{field, message: {key}}] : []
 
 /**
@@ -88,10 +90,14 @@ export async function notifyPetitioner(
   const text = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
   const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
-    ...problemIf('way', 'telling.problem.way', !(await listPetitionerChannels(deps, tx.db, matter)).includes(way)),
-    ...problemIf('onDay', 'telling.problem.day', onDay > tx.today || (onDay < matter.receivedOn && onDay < tx.today)),
-    ...problemIf('words', 'form.required', text === ''),
-    ...problemIf('alone', 'telling.problem.alone', alone && what === 'result'),
+    ...fieldErrorIf('way', 'telling.problem.way', !(await listPetitionerChannels(deps, tx.db, matter)).includes(way)),
+    ...fieldErrorIf(
+      'onDay',
+      'telling.problem.day',
+      onDay > tx.today || (onDay < matter.receivedOn && onDay < tx.today),
+    ),
+    ...fieldErrorIf('words', 'form.required', text === ''),
+    ...fieldErrorIf('alone', 'telling.problem.alone', alone && what === 'result'),
   ]
   if (problems.length > 0) throw invalid(problems)
   if (await wasPetitionerNotified(tx.db, id, await redactOtherPetitioners(tx, deps, matter, text)))

@@ -45,7 +45,7 @@ export const petitionerFeedbackFields = {
 }
 
 export const notificationCorrectionFields = {
-  onDay: field.omissible(petitionerNotificationFields.onDay),
+  onDay: field.asRemovableField(petitionerNotificationFields.onDay),
   letter: petitionerNotificationFields.letter,
   helped: field.select([...petitionerFeedbackAnswers, 'unreached'], 'matter.helped', {optional: true}),
   reason: correctionReason,

@@ -2,8 +2,8 @@ import type {Deps, Reader} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import {loadNextDisputeStep} from '../consumer/under-way.ts'
 import {matterSubpath} from '../desk/matter-form.ts'
-import {listLinkEntries, listMatterLinks} from '../link/link.store.ts'
-import {isActiveLink} from '../link/link.ts'
+import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'
+import {isActiveReferral} from '../link/link.ts'
 import {isMatterOpen, matterResponseDates, noteWithdrawalPath} from '../matter/matter.ts'
 import type {ActionLink, MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -31,10 +31,10 @@ export async function findMatterClosingText({db}: Pick<Deps, 'db'>, {id, state}:
 
 /** Joins into one text the latest answer of each referral that the centre has accepted. */
 async function loadAcceptedAnswers(db: Reader, matterId: string): Promise<string> {
-  const ids = (await listMatterLinks(db, matterId)).flatMap(({id, state, past}) =>
+  const ids = (await listMatterReferrals(db, matterId)).flatMap(({id, state, past}) =>
     state === 'checked' && !past ? id : [],
   )
-  const answers = ids.length > 0 ? (await listLinkEntries(db, ids)).filter(({kind}) => kind === 'answer') : []
+  const answers = ids.length > 0 ? (await listReferralEntries(db, ids)).filter(({kind}) => kind === 'answer') : []
   const inOrder = answers.toSorted((one, other) => (one.id < other.id ? -1 : 1))
   return [...new Map(inOrder.map(({linkId, words: text}) => [linkId, text])).values()].join('\n')
 }
@@ -78,7 +78,7 @@ export const petitionerNotificationSection: MatterSection = async ({deps, matter
   const result = notifications.find(({stands}) => stands === 1)
   const isBusy =
     matter.state === 'ours' &&
-    ((await listMatterLinks(db, id)).some(isActiveLink) || (await loadNextDisputeStep(db, id)) !== null)
+    ((await listMatterReferrals(db, id)).some(isActiveReferral) || (await loadNextDisputeStep(db, id)) !== null)
   const open = may.keep ? listAvailableForms(matter, may.settle, result, isBusy) : []
   return {
     ...((isOwed || notifications.length > 0) && {aside: {view: 'damrongtham/telling/_panel', model}}),

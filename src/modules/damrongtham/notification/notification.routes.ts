@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {applyWording, duplicateNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
+import {applyWording, listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
 import {
   buildTranslatedOptions,
   type Ctx,
@@ -12,26 +12,26 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {actDayWithin} from '../counter/step.ts'
+import {boundedActionDateField} from '../counter/step.ts'
 import {
   actDayField,
   correctionPage,
   hasUnparsedField,
-  leadWithMatterTitle,
   matterForms,
   matterSubpath,
+  prefixIntroWithMatterTitle,
   reasonField,
 } from '../desk/matter-form.ts'
-import {listMatterLinks} from '../link/link.store.ts'
-import {isActiveLink} from '../link/link.ts'
-import {matterConsequences} from '../matter/consequences.ts'
+import {listMatterReferrals} from '../link/link.store.ts'
+import {isActiveReferral} from '../link/link.ts'
+import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {requireMatter} from '../matter/load.ts'
 import {listMatterNotes, loadPetitioner} from '../matter/matter.store.ts'
 import {isWithdrawableNote, matterPath, matterSubject, noteWithdrawalPath} from '../matter/matter.ts'
-import {decryptPetitionerIdentity, revealWindowStart} from '../matter/petitioner.ts'
+import {decryptPetitionerIdentity, getIdentityAccessWindowStart} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
-import {validateMatterActDate} from '../report/timeline.store.ts'
+import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {closeMatter, matterWithdrawal, reopenMatter} from './closing.actions.ts'
 import {buildPetitionerLetter, petitionerLetterTemplate} from './letter.ts'
 import {
@@ -61,7 +61,7 @@ import {
 } from './notification.store.ts'
 import {
   addressedLetterPath,
-  closingRestrictionKey,
+  getClosingRestrictionMessageKey,
   listAllowedNotifications,
   listClosingOutcomes,
   matterClosingPermission,
@@ -91,7 +91,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
     fields: {reason: reasonField},
     values: (_, ctx) => ({reason: translatorFor(ctx)('telling.copy.reason')}),
     version: ({version}) => version,
-    page: leadWithMatterTitle('telling.copy'),
+    page: prefixIntroWithMatterTitle('telling.copy'),
     run: (tx, {id}, input) => revealPetitioner(tx, deps.keys, id, input),
     redirect: (_, {id, tellingId}) => addressedLetterPath(id, tellingId),
     flash: null,
@@ -117,7 +117,7 @@ async function showAddressedCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
     db,
     id,
     ctx.state.caller.actor.accountId,
-    revealWindowStart(clock.now()),
+    getIdentityAccessWindowStart(clock.now()),
   )
   const identity = isRevealed ? decryptPetitionerIdentity(keys, await loadPetitioner(db, id)) : null
   const drawn = identity && (await buildPetitionerLetter(deps, db, tellingId))
@@ -136,7 +136,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
   const at = (name: string) => ({
     path: matterSubpath(':id', name),
     version: ({version}: MatterTable) => version,
-    page: leadWithMatterTitle(name),
+    page: prefixIntroWithMatterTitle(name),
   })
   const tellableNow = async (matter: MatterTable) =>
     listAllowedNotifications(matter, (await findResultNotification(deps.db, matter.id)) !== undefined)
@@ -177,7 +177,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
         }
       )
     },
-    questions: (_, {letter, onDay}) => duplicateNumberQuestions(deps.db, letter, onDay),
+    questions: (_, {letter, onDay}) => listDuplicateRegistryNumberQuestions(deps.db, letter, onDay),
     run: (tx, {id}, input, {version}) => notifyPetitioner(tx, deps, id, {...input, version}),
   })
   form('asking', {
@@ -194,7 +194,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
       const options = buildTranslatedOptions(listClosingOutcomes(matter), 'matter.outcome', t)
       if (options.length === 0) return {...textOnlyWidgets, outcome: null, elsewhere: null, closedOn: null}
       if (options.length > 1) return {outcome: {options}}
-      return {outcome: {options, help: `closing.problem.${closingRestrictionKey(matter)}`}, elsewhere: null}
+      return {outcome: {options, help: `closing.problem.${getClosingRestrictionMessageKey(matter)}`}, elsewhere: null}
     },
     run: (tx, {id}, input, {version}) => closeMatter(tx, deps, id, {...input, version}),
   })
@@ -208,7 +208,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     },
     check: (input, matter) =>
       hasUnparsedField(input)
-        ? validateMatterActDate({db: deps.db, today: deps.clock.today()}, matter, 'reopenedOn', input.reopenedOn)
+        ? validateMatterActionDate({db: deps.db, today: deps.clock.today()}, matter, 'reopenedOn', input.reopenedOn)
         : [],
     run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),
   })
@@ -228,11 +228,11 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     path: matterSubpath(':id', 'mistake'),
     load: (ctx) => requireMatter(ctx, deps, 'settle'),
     ...withdrawalForm(deps, matterWithdrawal),
-    page: (matter, t) => ({...leadWithMatterTitle('mistake')(matter, t), grave: true}),
+    page: (matter, t) => ({...prefixIntroWithMatterTitle('mistake')(matter, t), grave: true}),
     follows: async (db, {id}, t) => [
       {
         label: t('centreCorrection.openLetters'),
-        value: String((await listMatterLinks(db, id)).filter(isActiveLink).length),
+        value: String((await listMatterReferrals(db, id)).filter(isActiveReferral).length),
       },
     ],
   })
@@ -248,7 +248,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     page: ({entry, telling}, t) =>
       correctionPage('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
     follows: async (db, {id, telling}, t) => [
-      ...(await matterConsequences(deps, db, id, t)),
+      ...(await describeMatterCorrectionEffects(deps, db, id, t)),
       {
         label: t('centreCorrection.readers'),
         value: telling ? String((await listNotificationWithCopies(db, telling.id)).length) : null,
@@ -265,12 +265,15 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
       onDay:
         way === 'page'
           ? null
-          : {...actDayWithin(receivedOn, deps.clock.today()), widget: notificationCorrectionFields.onDay.widget},
+          : {
+              ...boundedActionDateField(receivedOn, deps.clock.today()),
+              widget: notificationCorrectionFields.onDay.widget,
+            },
       ...(way !== 'letter' && {letter: null}),
       ...(what !== 'result' && {helped: null}),
     }),
     page: ({entry}, t) => correctionPage('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
-    follows: (db, {id}, t) => matterConsequences(deps, db, id, t),
+    follows: (db, {id}, t) => describeMatterCorrectionEffects(deps, db, id, t),
   })
   letterRoutes(router, deps)
 }

@@ -75,7 +75,7 @@ export const findLetterNotification = (db: Reader, id: string) =>
 /**
  * Returns the IDs of the accounts that have viewed the identity of a matter's petitioner since the timestamp `since`.
  */
-export async function listPetitionerRevealers(db: Reader, matterId: string, since: string): Promise<string[]> {
+export async function listPetitionerIdentityViewers(db: Reader, matterId: string, since: string): Promise<string[]> {
   const events = await db
     .selectFrom('event')
     .select('accountId')
@@ -88,7 +88,7 @@ export async function listPetitionerRevealers(db: Reader, matterId: string, sinc
 }
 
 export const hasRevealedPetitioner = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
-  accountId !== null && (await listPetitionerRevealers(db, matterId, since)).includes(accountId)
+  accountId !== null && (await listPetitionerIdentityViewers(db, matterId, since)).includes(accountId)
 
 const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) =>
   exists(
@@ -176,7 +176,7 @@ export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Da
  * Loads a batch of matters for the compliance rules. Handed-over matters are excluded, because they are checked as HR
  * dockets.
  */
-export function mattersToEvaluate(db: Reader, which: RecordBatch) {
+export function loadMattersForRuleCheck(db: Reader, which: RecordBatch) {
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])

@@ -79,7 +79,8 @@ export function listClosingOutcomes({state}: Pick<MatterTable, 'state'>): readon
   return state === 'ours' || state === 'checked' ? matterOutcomes : []
 }
 
-export const closingRestrictionKey = ({state}: Pick<MatterTable, 'state'>) => (state === 'joined' ? 'joined' : 'sent')
+export const getClosingRestrictionMessageKey = ({state}: Pick<MatterTable, 'state'>) =>
+  state === 'joined' ? 'joined' : 'sent'
 
 /**
  * Returns the permission needed to close a matter. Any officer may close requests for advice or information, and only

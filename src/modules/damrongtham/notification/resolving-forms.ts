@@ -1,6 +1,6 @@
 // Finds the form on which a user can fix a matter's breach of the compliance rules on answering and routing complaints.
 import {can, rowById} from '#core'
-import type {ResolvingFormContext, RuleSubject} from '#core/rules'
+import type {FormToFixBreachContext, RuleSubject} from '#core/rules'
 import {canHandOverMatter, handoverPath} from '../handover/handover.ts'
 import {matterPath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -17,13 +17,13 @@ function routingPath(matter: MatterTable): string | null {
  * Returns the correction form of a late notification whose date was entered by hand. Otherwise returns the form for
  * recording a notification, which can be backdated.
  */
-async function findAnswerPath({id, toldOn}: MatterTable, {deps, isPast}: ResolvingFormContext): Promise<string> {
+async function findAnswerPath({id, toldOn}: MatterTable, {deps, isPast}: FormToFixBreachContext): Promise<string> {
   const tellings = isPast ? await listPetitionerNotifications(deps.db, [id]) : []
   const first = tellings.find(({onDay, way, withdrawnOn}) => onDay === toldOn && way !== 'page' && !withdrawnOn)
   return first ? notificationCorrectionPath(id, first.id) : `${matterPath(id)}/telling`
 }
 
-export const matterResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
+export const findFormToFixMatterBreach: RuleSubject['mend'] = async (id, _fact, context) => {
   const {deps, caller, ruleId} = context
   const matter = await rowById(deps.db, 'matter', id)
   if (!matter) return {href: matterPath(id), isAllowed: false}

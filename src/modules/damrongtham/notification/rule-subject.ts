@@ -3,15 +3,15 @@
 import {can, type Reader} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
-import {readSetting, settingRows} from '#services/settings'
+import {listSettingVersions, readSetting} from '#services/settings'
 import {addDays, type Day} from '#thai'
 import {isMatterOpen, matterNumber, matterResponseDates, matterSubject} from '../matter/matter.ts'
 import {loadAnswerDeadlineCalculator} from './deadline.ts'
-import {mattersToEvaluate} from './notification.store.ts'
+import {loadMattersForRuleCheck} from './notification.store.ts'
 import {complaintAnswerRule, complaintRoutingRule, thai} from './notification.ts'
-import {matterResolvingForm} from './resolving-forms.ts'
+import {findFormToFixMatterBreach} from './resolving-forms.ts'
 
-type MatterToEvaluate = Awaited<ReturnType<typeof mattersToEvaluate>>[number]
+type MatterToEvaluate = Awaited<ReturnType<typeof loadMattersForRuleCheck>>[number]
 
 /**
  * Finds misrouted matters: their topic is one that HR should handle, but the centre neither handed them over nor
@@ -44,14 +44,14 @@ export const mattersRuleSubject: RuleSubject = {
   borrows: [complaintAnswerRule, complaintRoutingRule],
   record: matterSubject,
   keeper: 'centre-head',
-  mend: matterResolvingForm,
+  mend: findFormToFixMatterBreach,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
   turningDays: async (db, after) =>
-    (await settingRows(db, 'centre.hrTopics'))
+    (await listSettingVersions(db, 'centre.hrTopics'))
       .flatMap(({fromDay, toDay}) => (toDay ? [fromDay, addDays(toDay, 1)] : fromDay))
       .flatMap((day) => (day > after ? {id: null, day} : [])),
   async facts(deps, which) {
-    const matters = await mattersToEvaluate(deps.db, which)
+    const matters = await loadMattersForRuleCheck(deps.db, which)
     if (matters.length === 0) return []
     const misrouted = await findMisrouted(deps.db, matters, deps.clock.today())
     const deadlineOf = await loadAnswerDeadlineCalculator(deps)

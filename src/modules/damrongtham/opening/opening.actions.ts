@@ -1,16 +1,16 @@
 import type {Caller, Deps, Tx} from '#core'
-import type {TableForm} from '#lib/tables'
-import {lockProvince, toImportUnits, unitVocabularies} from '#modules/personnel'
+import type {ImportTableDefinition} from '#lib/tables'
+import {buildUnitVocabularies, lockProvince, toImportUnits} from '#modules/personnel'
 import {noteLateEntry} from '#services/from-paper'
-import {countRowNotes, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {countRowNotes, type ImportHandler, listDifferingFields, readAllRowsOrReject} from '#services/imports'
 import {readSetting} from '#services/settings'
-import {fiscalYearOf, searchText} from '#thai'
-import {zodProblems} from '#web/fields'
+import {buildNormalisedSearchText, fiscalYearOf} from '#thai'
+import {zodErrorToFieldErrors} from '#web/fields'
 import {buildPetitioner, validatePetitioner} from '../entry/entry.ts'
-import {recordLinkAct} from '../link/entry.actions.ts'
-import {recordImportedLink} from '../link/from-paper.actions.ts'
-import {listRecipientAgencies, resolveLinkRecipient} from '../link/letter.ts'
-import {listLinksByOrigin} from '../link/link.store.ts'
+import {recordReferralEntry} from '../link/entry.actions.ts'
+import {recordImportedReferral} from '../link/from-paper.actions.ts'
+import {listRecipientAgencies, resolveReferralRecipient} from '../link/letter.ts'
+import {listReferralsByOrigin} from '../link/link.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
 import {type CentreLists, loadCentreLists} from '../lists.ts'
 import {addMatterNote, createMatter} from '../matter/matter.actions.ts'
@@ -36,18 +36,21 @@ type Office = {unitId: string; lists: CentreLists; agencies: Awaited<ReturnType<
  * Builds the workbook import for the matters that were open when the office started using Mukda.
  * @throws Refusal not-found
  */
-export async function openMattersIntake(deps: Deps, {ability}: Caller): Promise<ImportHandler & {form: TableForm}> {
+export async function buildOpenMattersImport(
+  deps: Deps,
+  {ability}: Caller,
+): Promise<ImportHandler & {form: ImportTableDefinition}> {
   const today = deps.clock.today()
   const unitId = requireEditableProvince(ability)
   const lists = await loadCentreLists(deps.db, today)
   const agencies = await listRecipientAgencies(deps.db, unitId, today)
-  const columns = openMatterColumns(lists, unitVocabularies(toImportUnits(agencies, () => true)).unit)
+  const columns = openMatterColumns(lists, buildUnitVocabularies(toImportUnits(agencies, () => true)).unit)
   async function read(tx: Tx, values: object, known: Map<string, string>) {
     const {data: row, error} = openMatterRowSchema.safeParse(values)
-    if (!row) return {problems: zodProblems(error)}
+    if (!row) return {problems: zodErrorToFieldErrors(error)}
     const problems = [
       ...validateOpenMatterRow(row, lists, today),
-      ...resolveLinkRecipient(agencies, row).problems,
+      ...resolveReferralRecipient(agencies, row).problems,
       ...validatePetitioner(readRowPetitioner(row)),
     ]
     const id = known.get(duplicateKey({...row, ...buildPetitionerIndexes(deps.keys, row)}))
@@ -81,7 +84,7 @@ const readRowPetitioner = ({name, phone, address, petitionerKind}: OpenMatterRow
 })
 
 const duplicateKey = ({receivedOn, title, nameIndex}: {receivedOn: string; title: string; nameIndex: string | null}) =>
-  `${receivedOn} ${nameIndex} ${searchText(title)}`
+  `${receivedOn} ${nameIndex} ${buildNormalisedSearchText(title)}`
 
 /**
  * Lists the fields in which an imported row differs from the stored matter. Petitioner details, and matters that the
@@ -91,10 +94,10 @@ const duplicateKey = ({receivedOn, title, nameIndex}: {receivedOn: string; title
 async function listChangedFields({db, ability}: Tx, row: OpenMatterRow, id: string): Promise<string[]> {
   const matter = await matters.one(db, ability, id)
   if (!matter) return []
-  const links = await listLinksByOrigin(db, id)
+  const links = await listReferralsByOrigin(db, id)
   const {letter, sentOn, agencyId, agencyName, reportedOn} =
     links.find((each) => each.letter === row.letter) ?? links[0] ?? {}
-  return differingFields(row, {...matter, letter, sentOn, agencyId, outside: agencyName, answeredOn: reportedOn})
+  return listDifferingFields(row, {...matter, letter, sentOn, agencyId, outside: agencyName, answeredOn: reportedOn})
 }
 
 async function addRows(tx: Tx, deps: Deps, office: Office, fresh: OpenMatterRow[]) {
@@ -144,11 +147,11 @@ async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row
     )
     await noteLateEntry(tx, deps, 'petitioner-told', on, toldOn)
   }
-  const {body} = resolveLinkRecipient(agencies, row)
+  const {body} = resolveReferralRecipient(agencies, row)
   if (!body || !sentOn || !letter) return
-  const id = await recordImportedLink(tx, deps, matter, {...body, sentOn, letter})
+  const id = await recordImportedReferral(tx, deps, matter, {...body, sentOn, letter})
   if (!answeredOn) return
   const answer = {onDay: answeredOn, words: row.answer, agencyId: null, outside: null, dueOn: null}
-  await recordLinkAct(tx, deps, {id, name: 'answer', version: null}, answer)
+  await recordReferralEntry(tx, deps, {id, name: 'answer', version: null}, answer)
   await noteLateEntry(tx, deps, 'link-answered', {subjectId: id, unitId}, answeredOn)
 }

@@ -5,7 +5,7 @@ import {deskPath} from '../matter/matter.ts'
 import {thai} from '../notification/notification.ts'
 import {requireEditableProvince} from '../outside/outside.ts'
 import {maxMatterImportRows} from '../outside/outside-form.ts'
-import {openMattersIntake} from './opening.actions.ts'
+import {buildOpenMattersImport} from './opening.actions.ts'
 import {openMattersImportPath} from './opening.ts'
 
 export function openMattersImportRoutes(router: Routes, deps: Deps): void {
@@ -22,7 +22,7 @@ export function openMattersImportRoutes(router: Routes, deps: Deps): void {
     ...buildImportFormOptions(deps, 'open-matters'),
   })
   router.get(`${openMattersImportPath}/example.xlsx`, async (ctx) => {
-    const {form} = await openMattersIntake(deps, ctx.state.caller)
+    const {form} = await buildOpenMattersImport(deps, ctx.state.caller)
     await sendExampleWorkbook(ctx, 'openMatters.file', form.columns)
   })
 }

@@ -3,7 +3,7 @@ import type {z} from 'zod'
 import type {Problem} from '#lib'
 import {buildVocabulary, type Column} from '#lib/tables'
 import type {Day} from '#thai'
-import {optionalChoice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {mattersPath, petitionerKinds} from '../matter/matter.ts'
 import {thai} from '../notification/notification.ts'
@@ -56,12 +56,12 @@ export function openMatterColumns(lists: CentreLists, agencies: Column['kind']):
 export function validateOpenMatterRow(row: OpenMatterRow, lists: CentreLists, today: Day): Problem[] {
   const {receivedOn, agencyId, outside, letter, sentOn, answeredOn, answer} = row
   const together = (group: object, isNeeded = Object.values(group).some(Boolean)) =>
-    Object.entries(group).flatMap(([name, value]) => (isNeeded && !value ? problemAt(name, 'form.required') : []))
+    Object.entries(group).flatMap(([name, value]) => (isNeeded && !value ? buildFieldError(name, 'form.required') : []))
   const days = (['receivedOn', 'toldOn', 'sentOn', 'answeredOn'] as const).flatMap((name) => {
     const day = row[name]
     const earliest = (name === 'answeredOn' && sentOn) || receivedOn
-    if (day && day > today) return problemAt(name, 'counter.notAfter', {day: today})
-    return day && day < earliest ? problemAt(name, 'counter.notBefore', {day: earliest}) : []
+    if (day && day > today) return buildFieldError(name, 'counter.notAfter', {day: today})
+    return day && day < earliest ? buildFieldError(name, 'counter.notBefore', {day: earliest}) : []
   })
   return [
     ...days,
@@ -70,6 +70,8 @@ export function validateOpenMatterRow(row: OpenMatterRow, lists: CentreLists, to
       [agencyId, outside, letter, sentOn, answeredOn].some(Boolean),
     ),
     ...together({answeredOn, answer}),
-    ...(row.subdistrict && !findRowDistrict(row, lists) ? [problemAt('subdistrict', 'outside.problem.elsewhere')] : []),
+    ...(row.subdistrict && !findRowDistrict(row, lists)
+      ? [buildFieldError('subdistrict', 'outside.problem.elsewhere')]
+      : []),
   ]
 }

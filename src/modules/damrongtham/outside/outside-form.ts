@@ -1,7 +1,7 @@
 // The columns and row schema for importing matters from an external system's workbook.
 import {z} from 'zod'
 import {translator} from '#core'
-import {buildVocabulary, type Column, type TableForm} from '#lib/tables'
+import {buildVocabulary, type Column, type ImportTableDefinition} from '#lib/tables'
 import {optionalText, optionalThaiDate} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {matterNatures} from '../matter/matter.ts'
@@ -35,7 +35,7 @@ export function buildExternalImportForm(
   system: string,
   chosen: MatterExportHeadings | null,
   {channels, topics, places}: CentreLists,
-): TableForm<ImportedMatterField> {
+): ImportTableDefinition<ImportedMatterField> {
   const t = translator('th')
   const vocabulary = (name: string, all: string[], also: (word: string) => string[] = () => []) => ({
     ...buildVocabulary(

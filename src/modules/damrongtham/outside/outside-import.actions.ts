@@ -5,10 +5,10 @@ import type {Caller, Deps, Tx} from '#core'
 import {notFound, type Problem} from '#lib'
 import type {ParsedTable} from '#lib/tables'
 import {lockProvince} from '#modules/personnel'
-import {differingFields, type ImportHandler, type ImportParameters, readAllRowsOrReject} from '#services/imports'
+import {type ImportHandler, type ImportParameters, listDifferingFields, readAllRowsOrReject} from '#services/imports'
 import {readSetting} from '#services/settings'
-import {type Day, searchText} from '#thai'
-import {zodProblems} from '#web/fields'
+import {buildNormalisedSearchText, type Day} from '#thai'
+import {zodErrorToFieldErrors} from '#web/fields'
 import {type CentreLists, loadCentreLists} from '../lists.ts'
 import {createMatter} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -34,7 +34,7 @@ import {
  * Builds the workbook import for one external system.
  * @throws Refusal not-found
  */
-export async function externalMattersIntake(
+export async function buildExternalMattersImport(
   deps: Deps,
   {ability}: Caller,
   {system = ''}: ImportParameters,
@@ -59,7 +59,7 @@ export async function externalMattersIntake(
         // Compare the row only with a matter that the uploader may read. Otherwise a user could upload guessed values
         // and learn from the reported differences which are correct.
         const matter = verdict.matterId && (await matters.one(tx.db, tx.ability, verdict.matterId))
-        return {problems, known: differingFields(given, matter || {})}
+        return {problems, known: listDifferingFields(given, matter || {})}
       })
       const values = await importRows(tx, deps, outside, rows, lists)
       return {location: externalSystemPath(system), flash: {key: 'outside.import.said', values}}
@@ -121,7 +121,7 @@ async function evaluateRows(
 
 function validateRowSchema(values: object): Problem[] {
   const {error} = importedMatterSchema.safeParse(values)
-  return error ? zodProblems(error) : []
+  return error ? zodErrorToFieldErrors(error) : []
 }
 
 type ReportProblem = (field: ImportedMatterField, name: string) => Verdict
@@ -163,7 +163,10 @@ function rowMatchesMatter(input: ImportedMatterRow, matter: CandidateMatter, {ke
     (name) => row[name] && matter[name],
   )
   if (comparable.some((name) => row[name] !== matter[name])) return false
-  return comparable.some((name) => name.endsWith('Index')) || searchText(input.title ?? '') === searchText(matter.title)
+  return (
+    comparable.some((name) => name.endsWith('Index')) ||
+    buildNormalisedSearchText(input.title ?? '') === buildNormalisedSearchText(matter.title)
+  )
 }
 
 function validateNewRow(input: ImportedMatterRow, {today, lists}: MatchContext, reportProblem: ReportProblem): void {

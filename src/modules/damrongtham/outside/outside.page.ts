@@ -1,11 +1,11 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {readSetting} from '#services/settings'
 import {buildPager, type FieldDefinition, type FormState, formModel} from '#web'
 import {deskPath, matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
-import {progressByMatterState} from '../report/report.ts'
+import {reportStatusByMatterState} from '../report/report.ts'
 import {listExternalNumbers, type UnsyncedMatter} from './outside.store.ts'
 import {externalNumberPath, externalSystemPath, type MatterExportField, maxExternalNumberLength} from './outside.ts'
 
@@ -83,9 +83,12 @@ export function unsyncedMattersPage(
 }
 
 const progressName = ({state}: UnsyncedMatter, t: Translate) =>
-  t(state === 'joined' ? 'matter.state.joined' : `centreReport.column.${progressByMatterState[state]}`)
+  t(state === 'joined' ? 'matter.state.joined' : `centreReport.column.${reportStatusByMatterState[state]}`)
 
-export const buildMatterExportCells = (row: UnsyncedMatter, t: Translate): Record<MatterExportField, WrittenCell> => ({
+export const buildMatterExportCells = (
+  row: UnsyncedMatter,
+  t: Translate,
+): Record<MatterExportField, ExportCellValue> => ({
   ...row,
   ours: matterNumber(row),
   receivedOn: {date: row.receivedOn},

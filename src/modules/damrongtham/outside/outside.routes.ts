@@ -1,6 +1,6 @@
 import {type Deps, translator} from '#core'
 import {conflict, idPattern, invalidField, notFound, pluckIds} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {buildImportFormOptions, tableUploadField} from '#services/imports'
 import {exportSheetFile, maxDirectExportRows} from '#services/lists'
 import {readSetting} from '#services/settings'
@@ -14,7 +14,7 @@ import {
   sendWorkbook,
   translatorFor,
 } from '#web'
-import {problemAt, wholeNumber} from '#web/fields'
+import {buildFieldError, wholeNumber} from '#web/fields'
 import {findMattersWithBars} from '../concern/concern.store.ts'
 import {idCheckboxesField, matterForms} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
@@ -104,12 +104,14 @@ export function externalSystemRoutes(router: Routes, deps: Deps): void {
     lead: ({system}) => ({system}),
     page: ({system}, t) => ({verb: t('outside.save'), action: externalSystemPath(system, '/columns')}),
     check: (input) => [
-      ...(input.ours === null && input.reference === null ? [problemAt('ours', 'outside.problem.noNumberColumn')] : []),
+      ...(input.ours === null && input.reference === null
+        ? [buildFieldError('ours', 'outside.problem.noNumberColumn')]
+        : []),
       ...matterExportFields
         .filter(
           (name, at) => input[name] && matterExportFields.slice(0, at).some((other) => input[other] === input[name]),
         )
-        .map((name) => problemAt(name, 'outside.problem.sameHeading')),
+        .map((name) => buildFieldError(name, 'outside.problem.sameHeading')),
     ],
     run: (tx, {outside}, headings, {version}) => saveExportHeadings(tx, outside, headings, version),
   })
@@ -189,7 +191,7 @@ async function exportUnsyncedMatters(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translator('th')
   const headings = parseExportHeadings(await findExportLayout(deps.db, outside)) ?? defaultExportHeadings(t)
   const columns = matterExportFields.filter((name) => headings[name])
-  async function* rows(after: string | null = null): AsyncGenerator<WrittenCell[]> {
+  async function* rows(after: string | null = null): AsyncGenerator<ExportCellValue[]> {
     const some = await listUnsyncedMatters(deps.db, caller.ability, outside, after, maxMatterImportRows)
     const unknown = await listPetitioners(deps.db, deps.keys, pluckIds(some.filter(isProtectedPetitioner)))
     const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)

@@ -3,7 +3,7 @@
 import {type Ability, can, listPermissionBranches, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
-import {optionalNumberText} from '#web/fields'
+import {optionalIdentifierNumber} from '#web/fields'
 import {deskPath, matterPath, matterSubject} from '../matter/matter.ts'
 
 declare module '#core' {
@@ -49,7 +49,7 @@ export const normaliseExternalNumber = (reference: string): string =>
   arabicDigits(reference).replace(/\s/g, '').toLowerCase()
 
 export const maxExternalNumberLength = 40
-export const externalNumberSchema = optionalNumberText(maxExternalNumberLength)
+export const externalNumberSchema = optionalIdentifierNumber(maxExternalNumberLength)
 
 /**
  * Returns the ID of the province whose matters the user may edit.

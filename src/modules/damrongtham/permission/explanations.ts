@@ -1,7 +1,7 @@
 // Calculates the explanation letters that are owed for a delayed permit application. The compliance rule and the tasks
 // use the same list.
 import type {Deps, Reader} from '#core'
-import {type DutyRound, type IntervalOccurrence, intervalOccurrences, loadRecordsBeginDates} from '#modules/compliance'
+import {type DutyRound, type IntervalOccurrence, listDutyIntervals, loadRecordsBeginDates} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {CounterDeadlines} from '../counter/law.ts'
 import type {PermitDelayTable, PermitRequestTable} from './tables.ts'
@@ -25,7 +25,7 @@ export const wasPermitDelayed = ({dueOn, decidedOn}: PermitRequestTable, today: 
  * Reads the date from which the centre has recorded permit applications in Mukda. The date is needed only for delayed
  * applications, so null is returned if none of `requests` is delayed.
  */
-export async function readPermitRecordsStart(
+export async function readPermitRecordsStartDate(
   {clock, modules}: Deps,
   db: Reader,
   requests: readonly PermitRequestTable[],
@@ -35,7 +35,7 @@ export async function readPermitRecordsStart(
   return (await loadRecordsBeginDates(db, modules, today)).get('permission-request') ?? null
 }
 
-export function delayExplanationOccurrences({
+export function listRequiredDelayExplanations({
   request,
   delays,
   law,
@@ -44,7 +44,7 @@ export function delayExplanationOccurrences({
 }: PermitTimeline): IntervalOccurrence[] {
   const {completeOn, dueOn, decidedOn} = request
   if (dueOn === null || !wasPermitDelayed(request, today)) return []
-  return intervalOccurrences({
+  return listDutyIntervals({
     startsOn: dueOn,
     acts: delays.map(({id, explainedOn, roundCountsFrom}) => ({id, day: explainedOn, roundCountsFrom})),
     endedOn: decidedOn,
@@ -55,9 +55,9 @@ export function delayExplanationOccurrences({
 }
 
 /** Lists the required explanations of a delay, each with its due date. */
-export function listDelayExplanationRounds(timeline: PermitTimeline): DutyRound[] {
+export function listDelayExplanationDeadlines(timeline: PermitTimeline): DutyRound[] {
   const {request, law} = timeline
-  return delayExplanationOccurrences(timeline).map((occurrence) => ({
+  return listRequiredDelayExplanations(timeline).map((occurrence) => ({
     ...occurrence,
     dueOn: law.dueOn('delay', {completeOn: request.completeOn, countsFrom: occurrence.countsFrom}),
   }))
@@ -66,7 +66,7 @@ export function listDelayExplanationRounds(timeline: PermitTimeline): DutyRound[
 /** Returns the deadline of the oldest outstanding letter that must explain a permit's delay to the applicant. */
 export function nextExplanationDueDate(timeline: PermitTimeline): Day | null {
   const {recordsBeginOn} = timeline
-  const deadlines = listDelayExplanationRounds(timeline)
+  const deadlines = listDelayExplanationDeadlines(timeline)
     .filter(({act}) => act === null)
     .map(({dueOn}) => dueOn)
   return deadlines.find((day) => day !== null && day >= (recordsBeginOn ?? day)) ?? null

@@ -2,7 +2,7 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
-import {inThaiOrder} from '#thai'
+import {compareThaiText} from '#thai'
 import {type Ctx, confirmButton, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {publishManual, reviseManual, withdrawManual} from './permission.actions.ts'
 import {manualFields} from './permission.fields.ts'
@@ -12,7 +12,7 @@ import {manualPath, manualsPath, parseJsonStringList, permitManualSubject, publi
 import type {ManualTable} from './tables.ts'
 
 const manualCrumbs = (t: Translate) => [permitListCrumb(t), {label: t('manual.many'), href: manualsPath}]
-const byTitle = (one: ManualTable, other: ManualTable) => inThaiOrder(one.title, other.title)
+const byTitle = (one: ManualTable, other: ManualTable) => compareThaiText(one.title, other.title)
 const manualBadge = ({state}: ManualTable, t: Translate) => ({
   tone: state === 'current' ? 'good' : 'neutral',
   label: t(`manual.state.${state}`),

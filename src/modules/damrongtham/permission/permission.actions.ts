@@ -7,7 +7,7 @@ import {addDays, fiscalYearOf} from '#thai'
 import type {RequestState} from '#web'
 import {loadCounterDeadlines} from '../counter/law.ts'
 import {requireNamedEntry, type StepWithdrawal, stepAndLaterSteps, type TakenStep, takeStep} from '../counter/step.ts'
-import {readPermitRecordsStart} from './explanations.ts'
+import {readPermitRecordsStartDate} from './explanations.ts'
 import type {DelayCorrectionInput, ManualInput, PermitCorrectionInput, PermitRequestInput} from './permission.fields.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitSteps} from './permission.steps.ts'
@@ -60,7 +60,7 @@ export async function loadPermitCase(deps: Deps, db: Reader, request: PermitRequ
     loadPermitManual(db, request.manualId),
     listPermitDelays(db, [request.id]),
     loadCounterDeadlines(deps, db),
-    readPermitRecordsStart(deps, db, [request]),
+    readPermitRecordsStartDate(deps, db, [request]),
   ])
   return {request, manual, delays, law, recordsBeginOn, today: deps.clock.today()}
 }

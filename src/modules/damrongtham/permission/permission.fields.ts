@@ -1,10 +1,10 @@
 // The form fields for a citizens' manual and for a permit application.
 
-import {roundField} from '#modules/compliance'
+import {dutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, plainOptions} from '#web'
-import {choices, requiredLineList} from '#web/fields'
-import {actDayWithin, counterLetterNumberField, longTextField} from '../counter/step.ts'
+import {multipleChoiceSchema, requiredLineList} from '#web/fields'
+import {boundedActionDateField, counterLetterNumberField, longTextField} from '../counter/step.ts'
 
 const maxLines = 40
 
@@ -29,20 +29,23 @@ export type ManualInput = Input<typeof manualFields>
 export const permitRequestFields = (documents: string[], today: Day | null) => ({
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: true}),
-  receivedOn: actDayWithin(null, today),
-  papers: field.custom({kind: 'checkboxes', options: plainOptions(documents), help: true}, choices(documents)),
+  receivedOn: boundedActionDateField(null, today),
+  papers: field.custom(
+    {kind: 'checkboxes', options: plainOptions(documents), help: true},
+    multipleChoiceSchema(documents),
+  ),
   supplyBy: field.plannedDay({optional: true, help: true}),
 })
 export type PermitRequestInput = Input<ReturnType<typeof permitRequestFields>>
 
-const stepDateField = field.omissible(field.actDay())
+const stepDateField = field.asRemovableField(field.actDay())
 
 /** The fields for correcting a permit application. The form omits the fields of steps that have not been recorded. */
 export const permitCorrectionFields = {
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: 'centreCorrection.contactHelp', optional: true}),
   receivedOn: field.actDay(),
-  supplyBy: field.omissible(field.plannedDay()),
+  supplyBy: field.asRemovableField(field.plannedDay()),
   completeOn: stepDateField,
   decidedOn: stepDateField,
   grounds: longTextField({optional: true}),
@@ -56,7 +59,7 @@ export const delayCorrectionFields = {
   why: longTextField({}),
   expectedOn: field.date({optional: true}),
   explainedOn: field.actDay(),
-  roundCountsFrom: roundField,
+  roundCountsFrom: dutyRoundField,
   letter: counterLetterNumberField,
   reason: correctionReason,
 }

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {type Keys, unseal} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {dueCallout} from '../counter/law.ts'
+import {buildPendingDeadlinesCallout} from '../counter/law.ts'
 import {availableStepLinks, correctionPaths} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {permitSteps} from './permission.steps.ts'
@@ -91,7 +91,7 @@ export function permitRequestPage(
       label: t('manual.ofEdition', {title: manual.title, edition: manual.edition}),
       href: manualPath(manual.id),
     },
-    due: dueCallout(listPermitDeadlines(it), today, t),
+    due: buildPendingDeadlinesCallout(listPermitDeadlines(it), today, t),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next),
     facts: Object.entries(facts).flatMap(([name, value]) =>

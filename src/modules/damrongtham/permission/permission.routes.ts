@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Reader, type Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound} from '#lib'
-import {roundField, roundWidget} from '#modules/compliance'
+import {buildDutyRoundSelect, dutyRoundField} from '#modules/compliance'
 import {showDestroyedRecord} from '#services/disposal'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
@@ -23,19 +23,19 @@ import {
   withdrawalForm,
   withQuery,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {
+  buildCompletedStepOptions,
   correctionPaths,
+  describeStepWithdrawalEffects,
   requireNamedEntry,
-  stepConsequences,
   stepForm,
   stepWithdrawalFields,
-  takenStepWidget,
   validateDateOrder,
 } from '../counter/step.ts'
 import {correctionPage} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {listDelayExplanationRounds} from './explanations.ts'
+import {listDelayExplanationDeadlines} from './explanations.ts'
 import {manualRoutes} from './manual.routes.ts'
 import {
   listRecordedPermitSteps,
@@ -93,7 +93,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       const it = await loadPermitCase(deps, db, (await permitRequestById(db, request.id)) ?? request)
       return [
         {label: t('permission.field.number'), value: matterNumber(it.request)},
-        ...stepConsequences(listRecordedPermitSteps(it), listPermitDeadlines(it), t),
+        ...describeStepWithdrawalEffects(listRecordedPermitSteps(it), listPermitDeadlines(it), t),
       ]
     },
   }
@@ -102,7 +102,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     ...shared,
     ...withdrawalForm(deps, permitStepWithdrawal),
     fields: stepWithdrawalFields,
-    widgets: ({it}, t) => takenStepWidget(listRecordedPermitSteps(it), t),
+    widgets: ({it}, t) => buildCompletedStepOptions(listRecordedPermitSteps(it), t),
     page: (request, t) => correctionPage('withdraw', 'steps', request.applicant, t),
   })
   form('correction', {
@@ -127,7 +127,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
         today,
       ]),
       ...(request.decision === 'refused' && grounds === null
-        ? [problemAt('grounds', 'permission.problem.grounds')]
+        ? [buildFieldError('grounds', 'permission.problem.grounds')]
         : []),
     ],
   })
@@ -145,15 +145,19 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     adapt: ({entry}, {method, state}) =>
       method === 'POST' && state.body.roundCountsFrom === undefined
         ? {
-            roundCountsFrom: field.parsedBy(
-              roundField,
-              roundField.schema.transform(() => entry.roundCountsFrom),
+            roundCountsFrom: field.withSchema(
+              dutyRoundField,
+              dutyRoundField.schema.transform(() => entry.roundCountsFrom),
             ),
           }
         : {},
     widgets({it, entry}, t) {
       const otherLetters = it.delays.filter(({id}) => id !== entry.id)
-      return roundWidget(listDelayExplanationRounds({...it, delays: otherLetters}), t, entry.roundCountsFrom)
+      return buildDutyRoundSelect(
+        listDelayExplanationDeadlines({...it, delays: otherLetters}),
+        t,
+        entry.roundCountsFrom,
+      )
     },
     check: ({explainedOn}, {it: {request, delays, today}, at}) =>
       validateDateOrder([
@@ -176,7 +180,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       }
     },
     ...stepForm<PermitCase>(deps, 'permission', recordPermitStep),
-    widgets: ({it}, t) => roundWidget(listDelayExplanationRounds(it), t),
+    widgets: ({it}, t) => buildDutyRoundSelect(listDelayExplanationDeadlines(it), t),
     version: ({version}) => version,
   })
 }
@@ -205,9 +209,9 @@ export function permitRoutes(router: Routes, deps: Deps): void {
       // instead.
       if (manual.state !== 'current') return []
       if (!papers || parseJsonStringList(manual.papers).every((document) => papers.includes(document))) return []
-      if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
+      if (supplyBy === null) return [buildFieldError('supplyBy', 'permission.problem.supplyBy')]
       return supplyBy && receivedOn && supplyBy < receivedOn
-        ? [problemAt('supplyBy', 'counter.notBefore', {day: receivedOn})]
+        ? [buildFieldError('supplyBy', 'counter.notBefore', {day: receivedOn})]
         : []
     },
     run: (tx, {id}, input) => receivePermitRequest(tx, deps, id, input),

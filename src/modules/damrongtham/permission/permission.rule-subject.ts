@@ -1,14 +1,14 @@
 import {can} from '#core'
-import {occurrenceFacts, type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
+import {type RuleSubject, readFilteredBatch, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {loadRecordStartDates} from '#modules/compliance'
 import {type Day, daysBetween} from '#thai'
 import {counterRules, loadCounterDeadlines} from '../counter/law.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {delayExplanationOccurrences} from './explanations.ts'
-import {listPermitDelays, loadManualAgencyIds, permitRequestsToEvaluate} from './permission.store.ts'
+import {listRequiredDelayExplanations} from './explanations.ts'
+import {listPermitDelays, loadManualAgencyIds, loadPermitRequestsForRuleCheck} from './permission.store.ts'
 import {permitRequestSubject} from './permission.ts'
-import {permitResolvingForm} from './resolving-forms.ts'
+import {findFormToFixPermitBreach} from './resolving-forms.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -16,7 +16,7 @@ const subject: Subject = {
   name: 'permission-request',
   label: {th: 'คำขออนุญาต', en: 'request for a permission'},
   facts: {
-    ...occurrenceFacts,
+    ...recurringDutyDateFields,
     completeOn: dateFact('วันที่เอกสารครบถ้วน', 'day it was complete'),
     dueByManualOn: {...dateFact('วันครบกำหนดตามคู่มือ', 'last day by the manual'), plan: true},
     decidedOn: dateFact('วันที่พิจารณาแล้วเสร็จ', 'day of the decision'),
@@ -45,7 +45,7 @@ export const permitRuleSubject: RuleSubject = {
     const {db} = deps
     const rows = await readFilteredBatch(
       which,
-      (some) => permitRequestsToEvaluate(db, some),
+      (some) => loadPermitRequestsForRuleCheck(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
     if (rows.length === 0) return []
@@ -74,11 +74,11 @@ export const permitRuleSubject: RuleSubject = {
         label: `คำขอที่ ${matterNumber(row)}`,
         facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
         occurrences: {
-          [counterRules.delay]: delayExplanationOccurrences({...timing, request: row, delays: letters.get(id) ?? []}),
+          [counterRules.delay]: listRequiredDelayExplanations({...timing, request: row, delays: letters.get(id) ?? []}),
         },
       }
     })
   },
-  mend: permitResolvingForm,
+  mend: findFormToFixPermitBreach,
   mayMend: (ability, record) => can(ability, 'edit', permitRequestSubject, record),
 }

@@ -1,22 +1,22 @@
 // The processing steps of a permit application after its receipt. No step can request a document that the note of
 // receipt did not list as missing.
 
-import {roundField, suggestLinkedRound} from '#modules/compliance'
+import {dutyRoundField, preselectDutyRoundFromQuery} from '#modules/compliance'
 import {archiveIssuedDocument} from '#services/documents'
 import {addDays} from '#thai'
 import {field, plainOptions} from '#web'
-import {choices, problemAt} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema} from '#web/fields'
 import {
-  actDayWithin,
+  boundedActionDateField,
   type CaseSteps,
   counterLetterNumberField,
   createStepDefiner,
   longTextField,
-  optionalActDayWithin,
-  optionalDayWithin,
+  optionalBoundedActionDateField,
+  optionalBoundedDateField,
   validateDateOrder,
 } from '../counter/step.ts'
-import {listDelayExplanationRounds, wasPermitDelayed} from './explanations.ts'
+import {listDelayExplanationDeadlines, wasPermitDelayed} from './explanations.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitDelays, permitRequests} from './permission.store.ts'
 import {isPermitOverdue, type PermitCase, parseJsonStringList} from './permission.ts'
@@ -31,9 +31,12 @@ const documentsStep = step({
   fields: ({request, today}) => ({
     brought: field.custom(
       {kind: 'checkboxes', options: plainOptions(parseJsonStringList(request.lacking))},
-      choices(parseJsonStringList(request.lacking)).refine(({length}) => length > 0, 'form.choiceRequired'),
+      multipleChoiceSchema(parseJsonStringList(request.lacking)).refine(
+        ({length}) => length > 0,
+        'form.choiceRequired',
+      ),
     ),
-    broughtOn: actDayWithin(request.receivedOn, today),
+    broughtOn: boundedActionDateField(request.receivedOn, today),
   }),
   values: ({today}) => ({broughtOn: today}),
   async take(tx, _deps, {request, manual}, {brought, broughtOn}) {
@@ -62,13 +65,13 @@ const delayStep = step({
         'also',
   fields: ({request, today}) => ({
     why: longTextField({}),
-    expectedOn: optionalDayWithin(request.dueOn, null),
-    explainedOn: actDayWithin(request.dueOn, request.decidedOn ?? today),
-    roundCountsFrom: roundField,
+    expectedOn: optionalBoundedDateField(request.dueOn, null),
+    explainedOn: boundedActionDateField(request.dueOn, request.decidedOn ?? today),
+    roundCountsFrom: dutyRoundField,
     letter: counterLetterNumberField,
   }),
   values: ({request, today}) => ({explainedOn: request.decidedOn ? null : today}),
-  suggest: (it, ctx) => suggestLinkedRound(listDelayExplanationRounds(it), ctx),
+  suggest: (it, ctx) => preselectDutyRoundFromQuery(listDelayExplanationDeadlines(it), ctx),
   check: ({explainedOn, expectedOn}) => validateDateOrder([explainedOn, ['expectedOn', expectedOn]]),
   async take(tx, deps, {request}, input) {
     const id = await permitDelays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})
@@ -83,7 +86,7 @@ const decisionStep = step({
   fields: (it) => ({
     decision: field.radios(['granted', 'refused'], 'permission.decision'),
     grounds: longTextField({optional: true, help: true}),
-    decidedOn: actDayWithin(latestStepDate(it), it.today),
+    decidedOn: boundedActionDateField(latestStepDate(it), it.today),
   }),
   values: ({request: {decision, grounds, decidedOn}, today}) => ({
     decision,
@@ -91,7 +94,7 @@ const decisionStep = step({
     decidedOn: decidedOn ?? today,
   }),
   check: ({decision, grounds}) =>
-    decision === 'refused' && grounds === null ? [problemAt('grounds', 'permission.problem.grounds')] : [],
+    decision === 'refused' && grounds === null ? [buildFieldError('grounds', 'permission.problem.grounds')] : [],
   async take(tx, _deps, it, input) {
     await permitRequests.change(tx, it.request, {...input, state: 'decided'}, 'decided')
   },
@@ -99,7 +102,10 @@ const decisionStep = step({
 
 const notificationStep = step({
   offered: ({request}) => request.state === 'decided' && 'next',
-  fields: ({request, today}) => ({toldOn: actDayWithin(request.decidedOn, today), letter: counterLetterNumberField}),
+  fields: ({request, today}) => ({
+    toldOn: boundedActionDateField(request.decidedOn, today),
+    letter: counterLetterNumberField,
+  }),
   values: ({today}) => ({toldOn: today}),
   async take(tx, deps, {request}, input) {
     await permitRequests.change(tx, request, {...input, state: 'ended'}, 'told')
@@ -112,7 +118,7 @@ const returnStep = step({
     state === 'incomplete' && supplyBy !== null && supplyBy < today && 'next',
   fields: ({request: {supplyBy}, today}) => ({
     letter: counterLetterNumberField,
-    decidedOn: optionalActDayWithin(supplyBy && addDays(supplyBy, 1), today),
+    decidedOn: optionalBoundedActionDateField(supplyBy && addDays(supplyBy, 1), today),
   }),
   async take(tx, deps, {request}, input) {
     const decidedOn = input.decidedOn ?? tx.today
@@ -124,7 +130,7 @@ const returnStep = step({
 
 const withdrawalStep = step({
   offered: ({request: {state}}) => (state === 'incomplete' || state === 'complete') && 'also',
-  fields: (it) => ({grounds: longTextField({}), withdrawnOn: actDayWithin(latestStepDate(it), it.today)}),
+  fields: (it) => ({grounds: longTextField({}), withdrawnOn: boundedActionDateField(latestStepDate(it), it.today)}),
   values: ({today}) => ({withdrawnOn: today}),
   async take(tx, _deps, it, {grounds, withdrawnOn: on}) {
     await permitRequests.change(

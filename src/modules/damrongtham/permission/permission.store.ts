@@ -143,7 +143,7 @@ export async function listOpenPermitRequests(db: Reader, ability: Ability) {
   return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
 }
 
-export function permitRequestsToEvaluate(db: Reader, which: RecordBatch) {
+export function loadPermitRequestsForRuleCheck(db: Reader, which: RecordBatch) {
   const all = db
     .selectFrom('permissionRequest')
     .selectAll()

@@ -1,28 +1,28 @@
 // Finds the form on which a user can fix a permit application's breach of a compliance rule.
 import type {RuleSubject} from '#core/rules'
-import {roundFormPath} from '#modules/compliance'
+import {addDutyRoundToPath} from '#modules/compliance'
 import {counterRules, loadCounterDeadlines} from '../counter/law.ts'
-import {delayExplanationOccurrences, readPermitRecordsStart} from './explanations.ts'
+import {listRequiredDelayExplanations, readPermitRecordsStartDate} from './explanations.ts'
 import {listPermitDelays, permitRequestById} from './permission.store.ts'
 import {delayCorrectionPath, permitRequestPath} from './permission.ts'
 
 const nextForms = {incomplete: 'papers', complete: 'decision', decided: 'telling', ended: 'correction'}
 
-export const permitResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps, ruleId, occurrence, isPast}) => {
+export const findFormToFixPermitBreach: RuleSubject['mend'] = async (id, _fact, {deps, ruleId, occurrence, isPast}) => {
   const {db, clock} = deps
   const request = await permitRequestById(db, id)
   const page = permitRequestPath(id)
   if (!request || request.destroyedOn) return null
   if (ruleId === counterRules.permission) return `${page}/${isPast ? 'correction' : nextForms[request.state]}`
   if (ruleId !== counterRules.delay) return null
-  const letterForm = roundFormPath(`${page}/delay`, occurrence)
+  const letterForm = addDutyRoundToPath(`${page}/delay`, occurrence)
   if (!isPast) return letterForm
-  const occurrences = delayExplanationOccurrences({
+  const occurrences = listRequiredDelayExplanations({
     request,
     delays: await listPermitDelays(db, [id]),
     law: await loadCounterDeadlines(deps, db),
     today: clock.today(),
-    recordsBeginOn: await readPermitRecordsStart(deps, db, [request]),
+    recordsBeginOn: await readPermitRecordsStartDate(deps, db, [request]),
   })
   const letterId = occurrences.find(({key}) => key === occurrence)?.act?.id
   return letterId ? delayCorrectionPath(id, letterId) : letterForm

@@ -3,14 +3,14 @@
 import type {Problem} from '#lib'
 import {
   cleanText,
+  createOtherPeopleRedactor,
   findBareFirstNames,
   findPersonMentions,
   findTitledFirstNames,
   type Mention,
   redactMentions,
-  redactOtherPeople,
 } from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {Petitioner} from './petitioner.store.ts'
 
@@ -63,7 +63,7 @@ export const validateAnonymousWording = (text: string, petitioners: readonly Pet
 
 function mentionProblems(field: string, found: readonly Mention[]): Problem[] {
   const words = [...new Set(found.map((mention) => mention.words))].join(', ').slice(0, 200)
-  return found.length > 0 ? [problemAt(field, 'link.problem.named', {words})] : []
+  return found.length > 0 ? [buildFieldError(field, 'link.problem.named', {words})] : []
 }
 
 export const redactProtectedPetitioners = (text: string, petitioners: readonly Petitioner[]): string =>
@@ -77,7 +77,7 @@ export function createPetitionerRedactor(
   text: string,
   petitioners: readonly Petitioner[],
 ): (matterId: string) => string {
-  const readBy = redactOtherPeople(
+  const readBy = createOtherPeopleRedactor(
     text,
     petitioners.map(({identity}) => identity),
   )

@@ -11,11 +11,11 @@ import {
   storeFile,
 } from '#services/files'
 import {type JobRunner, rebuildDerivedKeys} from '#services/jobs'
-import {newReceiptCode, receiptHash} from '#services/portal'
-import {problemAt} from '#web/fields'
+import {hashReceiptCode, newReceiptCode} from '#services/portal'
+import {buildFieldError} from '#web/fields'
 import type {PetitionerContactInput} from '../entry/entry.fields.ts'
 import {buildPetitioner, petitionerIdentityFields, validatePetitioner} from '../entry/entry.ts'
-import {redactLinks, removeLinkEnclosures} from '../link/redaction.ts'
+import {redactReferrals, removeReferralEnclosures} from '../link/redaction.ts'
 import {loadPetitioner, matters, petitioners} from '../matter/matter.store.ts'
 import {matterNoteSubject, matterSubject} from '../matter/matter.ts'
 import {
@@ -30,7 +30,7 @@ import {
 import type {MatterTable} from '../matter/tables.ts'
 import {listMatterNotesByKind} from '../notification/notification.store.ts'
 import {redactProtectedPetitioners} from './naming.ts'
-import {listJoinedPetitioners, moveToSealedFiles} from './petitioner.store.ts'
+import {listJoinedPetitioners, moveToRestrictedPetitionerFiles} from './petitioner.store.ts'
 
 /**
  * Decrypts a petitioner's identity and records the reason in the audit trail. The head of the centre also gets access
@@ -61,7 +61,7 @@ export async function replaceMatterReceiptCode(
   const row = await loadPetitioner(tx.db, id)
   const code = newReceiptCode()
   if (row.identitySealed === null) throw conflict('desk.problem.nobody')
-  await petitioners.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'code-replaced', {
+  await petitioners.change(tx, row, {receiptHash: hashReceiptCode(keys, code)}, 'code-replaced', {
     unitId: matter.unitId,
     reason,
   })
@@ -92,7 +92,9 @@ export function validatePetitionerCorrection(
 ) {
   const staysSecret = matter.petitionerKind === 'secret' && !can(ability, 'settle', matterSubject, matter)
   return [
-    ...(staysSecret && input.petitionerKind !== 'secret' ? [problemAt('petitionerKind', 'desk.problem.headOnly')] : []),
+    ...(staysSecret && input.petitionerKind !== 'secret'
+      ? [buildFieldError('petitionerKind', 'desk.problem.headOnly')]
+      : []),
     ...validatePetitioner({...input, ...mergeIdentity(previous, input)}),
   ]
 }
@@ -117,10 +119,10 @@ export async function correctPetitioner(
   // If the petitioner has withdrawn consent to be named or has become confidential, remove all files enclosed with the
   // matter's referrals. Those files were chosen earlier and may identify the petitioner to an agency.
   if (columns.mayShare < matter.mayShare || (isProtectedPetitioner(columns) && !isProtectedPetitioner(matter)))
-    await removeLinkEnclosures(tx, matter, 'all')
+    await removeReferralEnclosures(tx, matter, 'all')
   if (!isProtectedPetitioner(columns)) return
-  await sealPetitionerFiles(tx, keys, matter)
-  await redactPetitionersInLinks(tx, keys, matter)
+  await restrictPetitionerFiles(tx, keys, matter)
+  await redactPetitionersInReferrals(tx, keys, matter)
 }
 
 /**
@@ -142,7 +144,7 @@ async function makeCleanCopy({db}: Tx, keys: Keys, file: FileTable) {
  * Protects the files that were stored before a petitioner became confidential. Each original moves to the petitioner's
  * sealed files, and a copy without metadata replaces it where possible. Nothing is deleted.
  */
-export async function sealPetitionerFiles(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+export async function restrictPetitionerFiles(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
   const additions = await listMatterNotesByKind(tx.db, [matter.id], ['added'])
   const files = [
     ...(await filesOfRecords(tx.db, matterSubject, [matter.id])),
@@ -151,7 +153,7 @@ export async function sealPetitionerFiles(tx: Tx, keys: Keys, matter: MatterTabl
   for (const [at, file] of files.entries()) {
     const copy = await makeCleanCopy(tx, keys, file)
     if (copy?.wasCleaned) continue
-    await moveToSealedFiles(tx.db, file.id, matter.id)
+    await moveToRestrictedPetitionerFiles(tx.db, file.id, matter.id)
     matters.tell(tx, matter, 'file-sealed')
     const owner = {subject: file.subject, subjectId: file.subjectId, unitId: file.unitId, sealWith: keys}
     // Passing `mediaType` prevents the copy from being rejected by a size limit that has since been lowered.
@@ -169,16 +171,16 @@ export async function sealPetitionerFiles(tx: Tx, keys: Keys, matter: MatterTabl
  * Redacts confidential petitioners' details from a matter's referrals, which agencies can read. The caller must have
  * locked the matter.
  */
-export async function redactPetitionersInLinks(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+export async function redactPetitionersInReferrals(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
   const petitioners = await listJoinedPetitioners(tx.db, keys, matter)
-  await redactLinks(tx, matter.joinedToId ?? matter.id, (text) => redactProtectedPetitioners(text, petitioners))
+  await redactReferrals(tx, matter.joinedToId ?? matter.id, (text) => redactProtectedPetitioners(text, petitioners))
 }
 
 /**
  * A job that rebuilds the petitioners' blind indexes. A petitioner whose identity cannot be decrypted keeps the
  * existing indexes.
  */
-export const renewPetitionerKeys: JobRunner = async (deps, run) => {
+export const rebuildPetitionerBlindIndexes: JobRunner = async (deps, run) => {
   await rebuildDerivedKeys(deps, run, 'petitioner', (row) => {
     const identity = decryptPetitionerIdentity(deps.keys, row)
     return identity ? buildPetitionerIndexes(deps.keys, identity) : {}

@@ -9,7 +9,12 @@ import {showMatterReceipt} from '../entry/receipt.page.ts'
 import {requireMatter} from '../matter/load.ts'
 import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {decryptPetitionerIdentity, petitionerSubject, revealMinutes, revealWindowStart} from '../matter/petitioner.ts'
+import {
+  decryptPetitionerIdentity,
+  getIdentityAccessWindowStart,
+  identityAccessMinutes,
+  petitionerSubject,
+} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {hasRevealedPetitioner} from '../notification/notification.store.ts'
 import {
@@ -59,7 +64,14 @@ async function sendSealedFile(ctx: Ctx, deps: Deps): Promise<void> {
   const file = await fileById(deps.db, String(ctx.params.file))
   if (file?.subject !== petitionerSubject || file.subjectId !== matter.id) throw notFound()
   const {caller} = ctx.state
-  if (!(await hasRevealedPetitioner(deps.db, matter.id, caller.actor.accountId, revealWindowStart(deps.clock.now()))))
+  if (
+    !(await hasRevealedPetitioner(
+      deps.db,
+      matter.id,
+      caller.actor.accountId,
+      getIdentityAccessWindowStart(deps.clock.now()),
+    ))
+  )
     throw forbidden('desk.sealed.closed')
   await transact(deps, caller, async (tx) => matters.tell(tx, matter, 'sealed-file-read'))
   await sendFile(ctx, deps, file, true)
@@ -80,7 +92,7 @@ async function showIdentity(
     secret: matter.petitionerKind === 'secret',
     facts: identity && petitionerIdentityFields.map((part) => fact(t(`desk.field.${part}`), identity[part])),
     files: files.map((file) => ({...file, href: matterSubpath(matter.id, `reveal/files/${file.id}`)})),
-    minutes: revealMinutes,
+    minutes: identityAccessMinutes,
     back: matterPath(matter.id),
   })
 }

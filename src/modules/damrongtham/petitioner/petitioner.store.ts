@@ -29,7 +29,7 @@ export async function listJoinedPetitioners(
 }
 
 /** Moves a stored file to the petitioner's sealed files, which the matter's ordinary readers cannot open. */
-export const moveToSealedFiles = (db: Writer, fileId: string, matterId: string) =>
+export const moveToRestrictedPetitionerFiles = (db: Writer, fileId: string, matterId: string) =>
   db
     .updateTable('file')
     .set({subject: petitionerSubject, subjectId: matterId, unitId: null})

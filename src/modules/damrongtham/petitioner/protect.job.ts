@@ -16,7 +16,7 @@ import {
   listPetitionerNotifications,
 } from '../notification/notification.store.ts'
 import {createPetitionerRedactor} from './naming.ts'
-import {redactPetitionersInLinks, sealPetitionerFiles} from './petitioner.actions.ts'
+import {redactPetitionersInReferrals, restrictPetitionerFiles} from './petitioner.actions.ts'
 import {listJoinedPetitioners} from './petitioner.store.ts'
 
 /**
@@ -51,7 +51,7 @@ async function upgradeJoinedMatters(tx: Tx, deps: Deps, lead: MatterTable, lastT
  * Runs the upgrade for every affected matter. Notifications after the payload's `lastTellingId` are skipped, because
  * the upgraded code has already copied them.
  */
-export const protectPetitioners: JobRunner = async (deps, {caller, signal, payload}) => {
+export const runPetitionerPrivacyUpgrade: JobRunner = async (deps, {caller, signal, payload}) => {
   const ids = await listMatterIdsToProtect(deps.db)
   for (const id of ids) {
     if (signal.aborted) return null
@@ -62,8 +62,8 @@ export const protectPetitioners: JobRunner = async (deps, {caller, signal, paylo
       // recording the sender. If any petitioner in the group is confidential or anonymous, the files of all those
       // messages must therefore be restricted.
       if ((leads ? await listJoinedPetitioners(tx.db, deps.keys, matter) : [matter]).some(isProtectedPetitioner)) {
-        await sealPetitionerFiles(tx, deps.keys, matter)
-        await redactPetitionersInLinks(tx, deps.keys, matter)
+        await restrictPetitionerFiles(tx, deps.keys, matter)
+        await redactPetitionersInReferrals(tx, deps.keys, matter)
       }
       if (leads) await upgradeJoinedMatters(tx, deps, matter, String(payload.lastTellingId ?? ''))
     })

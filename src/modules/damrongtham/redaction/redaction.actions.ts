@@ -2,11 +2,11 @@ import {type Ability, hasChangedFields, type Reader, type Tx} from '#core'
 import {invalid, pluckIds} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
 import {createPhraseRedactor, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {raiseMatterAlert} from '../concern/concern.actions.ts'
 import {listVisibleJoinedMatters} from '../joining/joining.store.ts'
-import {letterSubjectIds, redactLetters} from '../letters/letters.store.ts'
-import {redactLinks, removeLinkEnclosures} from '../link/redaction.ts'
+import {listLetterOwnerRecordIds, redactLetters} from '../letters/letters.store.ts'
+import {redactReferrals, removeReferralEnclosures} from '../link/redaction.ts'
 import {buildMatterSearchText} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -40,7 +40,7 @@ export async function validateMatterRedaction(
   id: string,
   {phrases, fileIds = []}: Partial<RedactionInput>,
 ) {
-  if (phrases === null && fileIds.length === 0) return [problemAt('phrases', 'desk.problem.nothingToHide')]
+  if (phrases === null && fileIds.length === 0) return [buildFieldError('phrases', 'desk.problem.nothingToHide')]
   const joined = (await listVisibleJoinedMatters(db, ability, id)).filter(({state}) => state === 'joined')
   const texts: string[] = []
   for (const each of [id, ...pluckIds(joined)]) {
@@ -50,7 +50,7 @@ export async function validateMatterRedaction(
   }
   const ownIds = pluckIds(await listMatterFiles(db, id))
   return [
-    ...(fileIds.every((each) => ownIds.includes(each)) ? [] : [problemAt('fileIds', 'form.choiceUnknown')]),
+    ...(fileIds.every((each) => ownIds.includes(each)) ? [] : [buildFieldError('fileIds', 'form.choiceUnknown')]),
     ...validateRedactionPhrases(splitNonEmptyLines(phrases), texts).slice(0, 1),
   ]
 }
@@ -75,10 +75,10 @@ export async function redactMatter(tx: Tx, id: string, input: RedactionInput): P
   const reason = hide(input.reason)
   // Redact the referrals first. That step recalls an unsigned letter if its text changes, and would see no change if
   // the general redaction below had already run.
-  await redactLinks(tx, id, hide)
+  await redactReferrals(tx, id, hide)
   for (const {matter, own} of all) await redactMatterRows(tx, matter, own, hide, reason)
   for (const fileId of new Set(input.fileIds)) await removeFile(tx, fileId, reason)
-  await removeLinkEnclosures(tx, main, input.fileIds)
+  await removeReferralEnclosures(tx, main, input.fileIds)
   await raiseMatterAlert(tx, main, 'concern.alert.hidden')
 }
 
@@ -95,7 +95,7 @@ async function redactMatterRows(
   const {title, what, spot} = matter
   const changes = {title: hidden('title', title), what: hide(what), spot: spot && hidden('spot', spot)}
   const touched = own.filter(({texts}) => texts.some(([, text]) => hide(text) !== text))
-  await redactLetters(tx.db, await letterSubjectIds(tx.db, matter.id), hide)
+  await redactLetters(tx.db, await listLetterOwnerRecordIds(tx.db, matter.id), hide)
   const rewrittenAlready = ['link', 'linkEntry', 'documentWording', 'signedOriginal']
   for (const row of touched.filter(({table}) => !rewrittenAlready.includes(table)))
     await updateMatterTextRow(

@@ -1,8 +1,8 @@
 // Reads and rewrites, for redaction, the texts about a matter that are stored in other tables.
-import {anyTable, type Reader, type TableName, type Writer} from '#core'
+import {asUntypedDatabase, type Reader, type TableName, type Writer} from '#core'
 import {visitSubject} from '../field/visit.ts'
-import {letterSubjectIds, listLetterWordings, listSignedLetterOriginals} from '../letters/letters.store.ts'
-import {linkEnclosureSubject, linkEntrySubject} from '../link/link.ts'
+import {listLetterOwnerRecordIds, listLetterWordings, listSignedLetterOriginals} from '../letters/letters.store.ts'
+import {referralEnclosureSubject, referralEntrySubject} from '../link/link.ts'
 import {matterNoteSubject} from '../matter/matter.ts'
 
 /**
@@ -14,8 +14,8 @@ type TextSource = {table: TableName; by: string; through?: true; columns: string
 
 const textSources: TextSource[] = [
   {table: 'matterNote', by: 'matterId', columns: ['words'], files: matterNoteSubject},
-  {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot', 'enclosures'], files: linkEnclosureSubject},
-  {table: 'linkEntry', by: 'linkId', through: true, columns: ['words'], files: linkEntrySubject},
+  {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot', 'enclosures'], files: referralEnclosureSubject},
+  {table: 'linkEntry', by: 'linkId', through: true, columns: ['words'], files: referralEntrySubject},
   {table: 'siteVisit', by: 'matterId', columns: ['place', 'visitors', 'found'], files: visitSubject},
   {
     table: 'consumerDispute',
@@ -39,7 +39,7 @@ export async function listMatterTextRows(db: Reader, matterId: string): Promise<
   const links = db.selectFrom('link').select('id').where('matterId', '=', matterId)
   const found: MatterTextRow[] = []
   for (const {table, by, through, columns, files, state} of textSources) {
-    const rows = await anyTable(db)
+    const rows = await asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .selectAll()
       .where(by, 'in', through ? links : [matterId])
@@ -52,7 +52,7 @@ export async function listMatterTextRows(db: Reader, matterId: string): Promise<
       found.push({table, id: String(row.id), texts, files})
     }
   }
-  const subjectIds = await letterSubjectIds(db, matterId)
+  const subjectIds = await listLetterOwnerRecordIds(db, matterId)
   for (const {id, wording} of await listLetterWordings(db, subjectIds))
     found.push({table: 'documentWording', id, texts: [['wording', wording ?? '']], files: undefined})
   for (const {id, signerChanges} of await listSignedLetterOriginals(db, subjectIds))
@@ -61,7 +61,7 @@ export async function listMatterTextRows(db: Reader, matterId: string): Promise<
 }
 
 export const updateMatterTextRow = (db: Writer, {table, id}: MatterTextRow, texts: MatterTextRow['texts']) =>
-  anyTable(db)
+  asUntypedDatabase(db)
     .updateTable(table as 'any')
     .set(Object.fromEntries(texts))
     .where('id', '=', id)

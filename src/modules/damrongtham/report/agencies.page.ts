@@ -3,7 +3,7 @@
 import {type Ability, canSome, type Reader, type Translate, translator} from '#core'
 import {sumCounts} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {type Day, fiscalYearOf, fiscalYearStart, inThaiOrder} from '#thai'
+import {compareThaiText, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type PanelLoader, pageHead} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {formatCountTable, listReportYears} from './report.page.ts'
@@ -21,7 +21,7 @@ const sumTotals = (groups: Groups) => ({
 type NamedTotals = ReturnType<typeof sumTotals> & {name: string}
 
 const byCountDescending = (one: NamedTotals, other: NamedTotals) =>
-  other.all - one.all || inThaiOrder(one.name, other.name)
+  other.all - one.all || compareThaiText(one.name, other.name)
 
 /**
  * Counts the matters of a period by agency and topic. A matter referred to a subdivision of an office is counted under

@@ -3,11 +3,11 @@ import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {findDispute} from '../consumer/consumer.store.ts'
-import {listLinkEntries, listMatterLinks} from '../link/link.store.ts'
-import type {LinkEntryTable, LinkState, LinkTable} from '../link/tables.ts'
+import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'
+import type {ReferralEntryTable, ReferralState, ReferralTable} from '../link/tables.ts'
 import type {AnswerHistory} from './timeline.ts'
 
-const stateAfterEntry: Partial<Record<LinkEntryTable['kind'], LinkState>> = {
+const stateAfterEntry: Partial<Record<ReferralEntryTable['kind'], ReferralState>> = {
   answer: 'answered',
   accepted: 'checked',
   more: 'sent',
@@ -36,15 +36,15 @@ const readRestarts = (db: Reader, matterId: string) =>
     .execute()
 
 export async function readAnswerHistory(db: Reader, matterId: string): Promise<AnswerHistory> {
-  const links = await listMatterLinks(db, matterId)
-  const newestEntries = links.length > 0 ? await listLinkEntries(db, pluckIds(links)) : []
+  const links = await listMatterReferrals(db, matterId)
+  const newestEntries = links.length > 0 ? await listReferralEntries(db, pluckIds(links)) : []
   const {settledOn = null, unsettledKnownOn = null, decidedOn = null} = (await findDispute(db, matterId)) ?? {}
   const restarts = await readRestarts(db, matterId)
 
   function isAnsweredOn(day: Day): boolean {
     const hasCome = (date: Day | null): date is Day => date !== null && date <= day
     const pastRestarts = restarts.filter(({onDay}) => hasCome(onDay))
-    function findState(link: LinkTable) {
+    function findState(link: ReferralTable) {
       if (!hasCome(link.sentOn) || (link.past === 1 && pastRestarts.some(({id}) => id > link.id))) return null
       const last = newestEntries.find(
         ({linkId, kind, onDay}) => linkId === link.id && kind in stateAfterEntry && hasCome(onDay),

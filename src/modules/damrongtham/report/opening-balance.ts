@@ -7,8 +7,8 @@ import {buildMatterCounts, type CentreReportPeriod, countPendingMatters, type Ma
 import {readPreviousCentreReports} from './reporting.store.ts'
 import {
   diffReportTotals,
-  type OpeningDifference,
-  parseOpeningDifference,
+  type OpeningBalanceMismatch,
+  parseOpeningBalanceMismatch,
   parsePeriodKey,
   parseSentCounts,
   type SentReport,
@@ -51,19 +51,19 @@ function describeLateEntries(sent: MatterCounts | null, recount: MatterCounts, t
  * explanation. Returns null if they agree or no closing balance is known. The explanation of an `earlier` edition is
  * reused if neither balance has changed.
  */
-export async function findOpeningDifference(
+export async function findOpeningBalanceMismatch(
   db: Reader,
   provinceId: string,
   {period, counts}: {period: CentreReportPeriod; counts: MatterCounts},
   earlier?: SentReport | null,
-): Promise<OpeningDifference | null> {
+): Promise<OpeningBalanceMismatch | null> {
   if ((await findUnrecordedCentrePeriod(db, period, addDays(period.until, 1)))?.isWhole) return null
   const last = await findPreviousSentReport(db, provinceId, period)
   const openingBalance = counts.total.carried
   if (!last || last.closingBalance === null || last.closingBalance === openingBalance) return null
   const {closingBalance, letterNumber} = last
   const balances = {openingBalance, closingBalance, letterNumber, until: last.period.until}
-  const former = parseOpeningDifference(earlier)
+  const former = parseOpeningBalanceMismatch(earlier)
   if (former?.openingBalance === openingBalance && former.closingBalance === closingBalance)
     return {...balances, explanation: former.explanation}
 

@@ -16,12 +16,12 @@ import {
   progressColumns,
   type ReportRowCounts,
 } from './report.ts'
-import type {OpeningDifference} from './sent-report.ts'
+import type {OpeningBalanceMismatch} from './sent-report.ts'
 
 export type CentreReportData = {
   period: CentreReportPeriod
   counts: MatterCounts
-  openingDifference: OpeningDifference | null
+  openingDifference: OpeningBalanceMismatch | null
   unrecorded?: UnrecordedPeriod | null
 }
 
@@ -65,7 +65,7 @@ const isMovement = (column: string) => column === 'returned' || column === 'left
 const listProgressColumns = ({total}: MatterCounts) =>
   progressColumns.filter((name) => !isMovement(name) || total[name] > 0)
 
-export const describeOpeningDifference = (difference: OpeningDifference | null, t: Translate): string[] =>
+export const describeOpeningBalanceMismatch = (difference: OpeningBalanceMismatch | null, t: Translate): string[] =>
   difference ? [t('centreReport.opening.difference', difference)] : []
 
 /** Describes, by cause, how many matters re-entered or left the centre's workload. */
@@ -85,7 +85,7 @@ export const buildCentreReportNotes = (
 ): string[] => [
   ...(unrecorded ? [unrecorded.text] : []),
   t('centreReport.note.day', {day: period.until}),
-  ...describeOpeningDifference(openingDifference, t),
+  ...describeOpeningBalanceMismatch(openingDifference, t),
   ...describeMatterMovements(counts, t),
   ...(unrecorded?.isWhole ? [] : [t('centreReport.note.closing', {count: countPendingMatters(counts.total)})]),
   t('centreReport.note.progress'),
@@ -180,7 +180,7 @@ export function centreReportPage(
     period,
     counts,
     openingDifference: read.openingDifference,
-    openingNotices: describeOpeningDifference(read.openingDifference, t).map((text) =>
+    openingNotices: describeOpeningBalanceMismatch(read.openingDifference, t).map((text) =>
       callout('attention', null, text),
     ),
     origins,

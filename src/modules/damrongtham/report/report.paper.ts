@@ -5,18 +5,18 @@ import {can, type Deps, type Reader, translator} from '#core'
 import {notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, textBlock} from '#services/approvals'
-import {applyWording, type DocumentTemplate, shippedBody} from '#services/documents'
+import {applyWording, buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
 import {loadCentreLists} from '../lists.ts'
-import {findOpeningDifference} from './opening-balance.ts'
+import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {
   buildCentreReportNotes,
   buildCentreReportTables,
   type CentreReportData,
   centreReportTitle,
   describeMatterMovements,
-  describeOpeningDifference,
+  describeOpeningBalanceMismatch,
   formatReportPeriod,
 } from './report.page.ts'
 import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
@@ -29,7 +29,7 @@ import {
 } from './report.ts'
 import {centreReportingSubject, sentReportById} from './reporting.store.ts'
 import {
-  parseOpeningDifference,
+  parseOpeningBalanceMismatch,
   parseSentCounts,
   reportPeriodKey,
   type SentReport,
@@ -62,7 +62,7 @@ function buildSummaryParagraphs({period, counts, openingDifference, unrecorded}:
       `ณ วันที่ ${formatDay(period.until, 'th', 'long')} ยุติเรื่องแล้ว ${formatMatterCount(total.closed)}${left} ` +
       `หน่วยงานรายงานผลแล้ว ${formatMatterCount(total.reported)} และอยู่ระหว่างดำเนินการ ${formatMatterCount(total.working)} ` +
       `รวมคงเหลือยกไป ${formatMatterCount(countPendingMatters(total))}`,
-    ...describeOpeningDifference(openingDifference, t),
+    ...describeOpeningBalanceMismatch(openingDifference, t),
     ...describeMatterMovements(counts, t),
     ...(topTopics.length > 0 ? [`ประเภทเรื่องที่รับใหม่มากที่สุด ได้แก่ ${topTopics.join(' ')}`] : []),
     ...(handedOver > 0
@@ -112,7 +112,7 @@ export async function buildCentreReportDocument(
   const province = office.replace(/^สำนักงาน/, '')
   const title = centreReportTitle(read.period, 'th', t)
   const isMemo = kind === 'memo'
-  const {document, wording} = shippedBody({
+  const {document, wording} = buildBodyFromStandardWording({
     kind: `centre-report-${kind}`,
     unitId,
     shipped: isMemo ? memoText : letterText,
@@ -171,8 +171,8 @@ export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentRe
     const provinceId = (await findRootUnitId(db)) ?? ''
     const counts = sent ? parseSentCounts(sent) : await countProvinceMatters(db, provinceId, period, day)
     const openingDifference = sent
-      ? parseOpeningDifference(sent)
-      : await findOpeningDifference(db, provinceId, {period, counts})
+      ? parseOpeningBalanceMismatch(sent)
+      : await findOpeningBalanceMismatch(db, provinceId, {period, counts})
     const read = {period, counts, openingDifference, unrecorded: await findUnrecordedCentrePeriod(db, period, day)}
     if (!sent) return buildCentreReportDocument(deps, db, kind, read)
     const drawn = await buildCentreReportDocument(deps, db, kind, read, sent, replaced)

@@ -3,8 +3,8 @@ import {forbidden, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {findRootUnitId} from '#modules/compliance'
 import {
-  draftCallout,
-  duplicateNumberQuestions,
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
   originalFields,
   showDocument,
   showIssuedDocument,
@@ -23,13 +23,13 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {titleAndButton} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {loadCentreLists} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agencyStatisticsPage, loadAgencyMatterStatistics} from './agencies.page.ts'
-import {findOpeningDifference} from './opening-balance.ts'
+import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {buildCentreReportSheet, centreReportPage, centreReportTitle, formatReportPeriod} from './report.page.ts'
 import {
   buildCentreReportDocument,
@@ -57,9 +57,9 @@ import {
   diffReportTotals,
   hashMatterCounts,
   hasReportPeriodEnded,
-  type OpeningDifference,
+  type OpeningBalanceMismatch,
   type PaperReport,
-  parseOpeningDifference,
+  parseOpeningBalanceMismatch,
   parseSentCounts,
   type SentReport,
   sentReportSubject,
@@ -86,7 +86,7 @@ async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<CentreRe
 function draftsCallout(period: CentreReportPeriod, t: Translate) {
   function calloutOf(kind: ReportDocumentKind, label: string) {
     const print = `${centreReportPath(period, `/${kind}`)}&view=today`
-    const links = draftCallout(t, centreReportTemplates[kind].name, centreReportDraftId(period), print)
+    const links = buildDraftLinksNotice(t, centreReportTemplates[kind].name, centreReportDraftId(period), print)
     return {...links, items: links.items.map(({text, href}) => ({text: `${text} · ${label}`, href}))}
   }
   const memo = calloutOf('memo', t('centreReport.sending.memo'))
@@ -106,7 +106,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       const period = parseReportPeriod(parseQueryParams(ctx), deps.clock.today())
       const earlier = await findSentCentreReport(deps.db, ability, period)
       const counts = await countProvinceMatters(deps.db, unitId, period, deps.clock.today())
-      const difference = await findOpeningDifference(deps.db, unitId, {period, counts}, earlier)
+      const difference = await findOpeningBalanceMismatch(deps.db, unitId, {period, counts}, earlier)
       return {unitId, period, earlier, counts, difference}
     },
     fields: {
@@ -119,8 +119,8 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       ...originalFields,
     },
     questions: async (_, {memoNumber, letterNumber, sentOn}) => [
-      ...(await duplicateNumberQuestions(deps.db, memoNumber, sentOn ?? deps.clock.today())),
-      ...(await duplicateNumberQuestions(deps.db, letterNumber, sentOn ?? deps.clock.today())),
+      ...(await listDuplicateRegistryNumberQuestions(deps.db, memoNumber, sentOn ?? deps.clock.today())),
+      ...(await listDuplicateRegistryNumberQuestions(deps.db, letterNumber, sentOn ?? deps.clock.today())),
     ],
     widgets: ({earlier, difference}) => ({
       reason: earlier ? {optional: false} : null,
@@ -158,7 +158,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       sentOn: field.actDay(),
       letterNumber: field.text(100),
       closingBalance: field.integer(0, 999_999, {optional: true}),
-      remove: field.omissible(field.checkbox()),
+      remove: field.asRemovableField(field.checkbox()),
     },
     adapt: ({earlier}) => (earlier ? {} : {remove: null}),
     uncheckedIf: 'remove',
@@ -168,7 +168,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
     page: ({period}) => ({action: centreReportPath(period, '/from-paper')}),
     check: ({sentOn}, {period}) =>
       sentOn && (sentOn < period.until || sentOn > deps.clock.today())
-        ? [problemAt('sentOn', 'centreReport.problem.sentOn', {day: period.until})]
+        ? [buildFieldError('sentOn', 'centreReport.problem.sentOn', {day: period.until})]
         : [],
     run: (tx, {unitId, period}, input, {version}) => recordPaperReport(tx, unitId, period, {...input, version}),
   })
@@ -197,7 +197,7 @@ type SendingStatus = {
   isEnded: boolean
   unrecorded: UnrecordedPeriod | null
   isToday: boolean
-  openingDifference: OpeningDifference | null
+  openingDifference: OpeningBalanceMismatch | null
 }
 
 /**
@@ -285,8 +285,8 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
   const sent = report ? compareWithCurrent(report, await countProvinceMatters(db, report.unitId, period, today)) : null
   const onPaper = isEnded ? await findPaperCentreReport(db, ability, period) : undefined
   const openingDifference = isToday
-    ? await findOpeningDifference(db, (await findRootUnitId(db)) ?? '', {period, counts}, report)
-    : parseOpeningDifference(report)
+    ? await findOpeningBalanceMismatch(db, (await findRootUnitId(db)) ?? '', {period, counts}, report)
+    : parseOpeningBalanceMismatch(report)
   return {period, today, lists, counts, openingDifference, report, sent, onPaper, isEnded, isToday, sends, unrecorded}
 }
 

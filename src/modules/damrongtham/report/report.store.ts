@@ -7,7 +7,7 @@ import {addDays, type Day} from '#thai'
 import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {centreRecordSource} from '../records-begin.store.ts'
-import type {CentreReportPeriod, MatterCountGroup, PlaceGroup} from './report.ts'
+import type {CentreReportPeriod, MatterCountGroup, SubdistrictMatterCount} from './report.ts'
 
 /**
  * The matters to count: those that a user's permissions allow, or all matters of a province for its official report.
@@ -85,7 +85,7 @@ export const countMattersByPlace = async (
   db: Reader,
   ability: Ability,
   period: CentreReportPeriod,
-): Promise<PlaceGroup[]> =>
+): Promise<SubdistrictMatterCount[]> =>
   withNumericCounts(
     await selectReceivedMatters(db, ability, 'know', period)
       .select(['district', 'subdistrict', count])

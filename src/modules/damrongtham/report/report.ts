@@ -38,7 +38,7 @@ export const centreReportPath = ({year, month}: Pick<CentreReportPeriod, 'year' 
  * Maps matter states to the three statuses of official reports: in progress (ดำเนินการ), reported (รายงาน) and closed
  * (ยุติเรื่อง). Joined matters are counted separately.
  */
-export const progressByMatterState = {
+export const reportStatusByMatterState = {
   new: 'working',
   ours: 'working',
   sent: 'working',
@@ -51,9 +51,9 @@ export const progressByMatterState = {
   'handed-over': 'working',
 } as const
 
-export type MatterProgress = (typeof progressByMatterState)[keyof typeof progressByMatterState]
+export type MatterProgress = (typeof reportStatusByMatterState)[keyof typeof reportStatusByMatterState]
 
-export const isPendingProgress = (progress: string): boolean => progress === 'working' || progress === 'reported'
+export const isPendingReportStatus = (progress: string): boolean => progress === 'working' || progress === 'reported'
 
 /**
  * The report's columns of matter counts. `all` is the period's workload: `carried` over, newly `received`, and
@@ -99,7 +99,7 @@ function sumRowCounts(groups: readonly MatterCountGroup[]): ReportRowCounts {
   const counts = {...zeroCounts}
   for (const group of groups) {
     const {nature, before, progress, count} = group
-    const origin = before === 'new' ? ['received', nature] : [isPendingProgress(before) ? 'carried' : 'returned']
+    const origin = before === 'new' ? ['received', nature] : [isPendingReportStatus(before) ? 'carried' : 'returned']
     for (const name of [...origin, 'all', isJoinedOrHandedOver(group) ? 'left' : progress])
       counts[name as keyof ReportRowCounts] += count
   }
@@ -135,7 +135,7 @@ function orderRowNames(listed: readonly string[], found: readonly (string | null
 
 export function buildMatterCounts(groups: readonly MatterCountGroup[], topics: readonly string[]) {
   const arrivals = groups.filter(({before}) => before === 'new')
-  const counted = groups.filter((group) => isPendingProgress(group.before) || !isJoinedOrHandedOver(group))
+  const counted = groups.filter((group) => isPendingReportStatus(group.before) || !isJoinedOrHandedOver(group))
   const byTopic = Map.groupBy(counted, ({topic}) => topic)
   return {
     rows: orderRowNames(topics, [...byTopic.keys()]).map((topic) => ({
@@ -151,10 +151,15 @@ export function buildMatterCounts(groups: readonly MatterCountGroup[], topics: r
 
 export type MatterCounts = ReturnType<typeof buildMatterCounts>
 
-export type PlaceGroup = {district: string | null; subdistrict: string | null; count: number}
+export type SubdistrictMatterCount = {district: string | null; subdistrict: string | null; count: number}
 export type PlaceCount = {name: string | null; count: SuppressibleCount}
 
-function sumByPlace(groups: readonly PlaceGroup[], by: 'district' | 'subdistrict', listed: string[], minCount: number) {
+function sumByPlace(
+  groups: readonly SubdistrictMatterCount[],
+  by: 'district' | 'subdistrict',
+  listed: string[],
+  minCount: number,
+) {
   const found = Map.groupBy(groups, (group) => group[by])
   const names = orderRowNames(listed, [...found.keys()])
   const counts = suppressSmallCounts(
@@ -168,7 +173,11 @@ function sumByPlace(groups: readonly PlaceGroup[], by: 'district' | 'subdistrict
  * Builds matter counts by district and subdistrict, suppressing small counts. A suppressed district lists no
  * subdistricts, because their sum would reveal its count.
  */
-export const buildDistrictCounts = (groups: readonly PlaceGroup[], places: CentreLists['places'], minCount: number) =>
+export const buildDistrictCounts = (
+  groups: readonly SubdistrictMatterCount[],
+  places: CentreLists['places'],
+  minCount: number,
+) =>
   sumByPlace(
     groups,
     'district',

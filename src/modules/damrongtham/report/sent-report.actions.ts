@@ -4,7 +4,7 @@ import {lockProvince} from '#modules/personnel'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
-import {findOpeningDifference} from './opening-balance.ts'
+import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {centreReportTitle} from './report.page.ts'
 import {centreReportTemplates, countProvinceMatters, defineReportTemplate, reportDocumentKinds} from './report.paper.ts'
 import {findUnrecordedCentrePeriod} from './report.store.ts'
@@ -58,7 +58,7 @@ export async function sendCentreReport(
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
   const counts = await countProvinceMatters(tx.db, unitId, period, tx.today)
   if (input.seen && input.seen !== hashMatterCounts(counts)) throw conflict('centreReport.problem.changed')
-  const difference = await findOpeningDifference(tx.db, unitId, {period, counts}, earlier)
+  const difference = await findOpeningBalanceMismatch(tx.db, unitId, {period, counts}, earlier)
   const openingDifference =
     difference && JSON.stringify({...difference, explanation: input.openingDifference ?? difference.explanation})
   const hasSameCounts = earlier && hashMatterCounts(parseSentCounts(earlier)) === hashMatterCounts(counts)

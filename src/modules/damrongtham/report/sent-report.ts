@@ -31,7 +31,7 @@ export type SentReport = {
   period: string
   /** `MatterCounts` as JSON. */
   counts: string
-  /** `OpeningDifference` as JSON. */
+  /** `OpeningBalanceMismatch` as JSON. */
   openingDifference: string | null
   sentOn: Day
   /**
@@ -67,12 +67,12 @@ const openingDifferenceSchema = z.object({
   letterNumber: z.string(),
   explanation: z.string(),
 })
-export type OpeningDifference = z.infer<typeof openingDifferenceSchema>
+export type OpeningBalanceMismatch = z.infer<typeof openingDifferenceSchema>
 
-export const readOpeningDifference = frozenJsonReader('opening difference', openingDifferenceSchema)
+export const readOpeningBalanceMismatch = frozenJsonReader('opening difference', openingDifferenceSchema)
 
-export const parseOpeningDifference = (report?: SentReport | null): OpeningDifference | null =>
-  report?.openingDifference ? readOpeningDifference(report.openingDifference) : null
+export const parseOpeningBalanceMismatch = (report?: SentReport | null): OpeningBalanceMismatch | null =>
+  report?.openingDifference ? readOpeningBalanceMismatch(report.openingDifference) : null
 
 export const reportPeriodKey = ({year, month}: CentreReportPeriod): string => month ?? String(year)
 

@@ -3,12 +3,12 @@ import {isDeepStrictEqual} from 'node:util'
 import {insertMany, type Reader, type RecordedEvent, readInBatches, type Tx} from '#core'
 import {newId, type Problem} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
-import {problemAt} from '#web/fields'
-import {linkSubject} from '../link/link.ts'
+import {buildFieldError} from '#web/fields'
+import {referralSubject} from '../link/link.ts'
 import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {readAnswerHistory} from './answers.store.ts'
-import {isPendingProgress} from './report.ts'
+import {isPendingReportStatus} from './report.ts'
 import {
   applyAnswersToTimeline,
   applyMatterToTimeline,
@@ -98,8 +98,8 @@ export async function backdateMatterClassification(tx: Tx, id: string): Promise<
  * matter.
  */
 export async function syncTimelinesWithEvents(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
-  const linkIds = events.flatMap(({subject, subjectId}) => (subject === linkSubject ? subjectId : []))
-  const matterIds = events.flatMap(({subject, subjectId}) => (subject === linkSubject ? [] : subjectId))
+  const linkIds = events.flatMap(({subject, subjectId}) => (subject === referralSubject ? subjectId : []))
+  const matterIds = events.flatMap(({subject, subjectId}) => (subject === referralSubject ? [] : subjectId))
   const links = await readInBatches(linkIds, (ids) =>
     tx.db.selectFrom('link').select('matterId').where('id', 'in', ids),
   )
@@ -110,17 +110,17 @@ export async function syncTimelinesWithEvents(tx: Tx, events: readonly RecordedE
  * Validates the date that a user entered for an action on a matter, such as reopening it. The date must not be in the
  * future, or before the matter last entered or left the centre's workload.
  */
-export async function validateMatterActDate(
+export async function validateMatterActionDate(
   {db, today}: {db: Reader; today: Day},
   {id, receivedOn}: Pick<MatterTable, 'id' | 'receivedOn'>,
   field: string,
   day: Day | null | undefined,
 ): Promise<Problem[]> {
   if (!day || day === today) return []
-  if (day > today) return [problemAt(field, 'counter.notAfter', {day: today})]
+  if (day > today) return [buildFieldError(field, 'counter.notAfter', {day: today})]
   const spans = await selectSpans(db, [id]).execute()
-  const movedOn = findLastSpanChange(spans, ({progress, closedOn}) => isPendingProgress(progress) || closedOn)
+  const movedOn = findLastSpanChange(spans, ({progress, closedOn}) => isPendingReportStatus(progress) || closedOn)
   const returns = await db.selectFrom('handover').select('cameOn').where('matterId', '=', id).execute()
   const earliest = [receivedOn, movedOn, ...returns.flatMap(({cameOn}) => cameOn ?? [])].sort().at(-1) ?? receivedOn
-  return day < earliest ? [problemAt(field, 'counter.notBefore', {day: earliest})] : []
+  return day < earliest ? [buildFieldError(field, 'counter.notBefore', {day: earliest})] : []
 }

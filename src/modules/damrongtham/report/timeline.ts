@@ -4,7 +4,7 @@ import {hasChangedFields} from '#core'
 import type {Day} from '#thai'
 import type {MatterNature} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {isPendingProgress, type MatterProgress, progressByMatterState} from './report.ts'
+import {isPendingReportStatus, type MatterProgress, reportStatusByMatterState} from './report.ts'
 
 /** A period in which a matter's status, topic and type are constant. It lasts until the next span begins. */
 export type MatterTimelineSpan = {
@@ -64,7 +64,7 @@ export function applyMatterToTimeline(
 ): MatterTimelineSpan[] {
   const kind = {topic: matter.topic, nature: matter.nature}
   const closedOn = matter.state === 'closed' ? matter.closedOn : null
-  const status = {progress: progressByMatterState[matter.state], closedOn}
+  const status = {progress: reportStatusByMatterState[matter.state], closedOn}
   const last = spans.at(-1)
   if (!last) return [{fromDay: firstDay, ...kind, ...status}]
   // Erase the topic from the whole timeline, so that past reports do not reveal what a handed-over matter was about.
@@ -76,7 +76,9 @@ export function applyMatterToTimeline(
   // A backdated change between the two pending statuses, 'working' and 'reported', starts no earlier than the
   // timeline's last span. Otherwise it could overwrite a period in which the matter was closed or joined.
   const fromDay =
-    isPendingProgress(last.progress) && isPendingProgress(status.progress) && day < last.fromDay ? last.fromDay : day
+    isPendingReportStatus(last.progress) && isPendingReportStatus(status.progress) && day < last.fromDay
+      ? last.fromDay
+      : day
   return isUnchanged ? sorted : changeSpansFrom(sorted, fromDay, status)
 }
 
@@ -94,7 +96,7 @@ export const applyAnswersToTimeline = (
   days
     .reduce(splitSpan, spans)
     .map((span) =>
-      isPendingProgress(span.progress)
+      isPendingReportStatus(span.progress)
         ? {...span, progress: isAnsweredOn(span.fromDay) ? 'reported' : 'working'}
         : span,
     )

@@ -8,7 +8,7 @@ import {currentReceiptDate} from '#services/portal'
 import {addDays} from '#thai'
 import type {Input} from '#web'
 import {acceptsJoinedMatters} from '../joining/joining.actions.ts'
-import {addMatterNote, createMatter, sealUncleanedUploads} from '../matter/matter.actions.ts'
+import {addMatterNote, createMatter, quarantineMatterUploads} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {buildPetitionerIndexes, isProtectedPetitioner} from '../matter/petitioner.ts'
@@ -71,7 +71,7 @@ export async function addPetitionerMessage(
 ) {
   const matter = await matters.locked(tx, id, null)
   if (!isMatterOpen((await loadMatterJoinChain(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
-  const uploads = isProtectedPetitioner(matter) ? await sealUncleanedUploads(tx, deps.keys, id, files) : files
+  const uploads = isProtectedPetitioner(matter) ? await quarantineMatterUploads(tx, deps.keys, id, files) : files
   await addMatterNote(tx, deps, matter, {
     kind: 'added',
     words: text,

@@ -4,10 +4,10 @@ import {loadOfficeNames} from '#services/approvals'
 import {
   buildPortalFollowUpForm,
   type PortalSender,
-  type PortalTracking,
   portalFileFields,
   portalRoutes,
   prepareSecretSenderFiles,
+  type SubmissionTrackingContext,
   type SubmittedPortalForm,
 } from '#services/portal'
 import {readSettings} from '#services/settings'
@@ -31,7 +31,7 @@ import {
   submitPortalMatter,
 } from './tell.actions.ts'
 import {petitionPortal} from './tell.portal.ts'
-import {matterByReceipt} from './tell.store.ts'
+import {findMatterByReceiptHash} from './tell.store.ts'
 import {
   petitionerMessageFields,
   petitionFields,
@@ -85,7 +85,7 @@ const emptyProgress = {agency: null, dueOn: null, closedOn: null, told: [], clos
 
 async function progressPage(
   deps: Deps,
-  following: PortalTracking<MatterTable & PortalSender>,
+  following: SubmissionTrackingContext<MatterTable & PortalSender>,
   sent: SubmittedPortalForm,
   t: Translate,
 ) {
@@ -136,7 +136,7 @@ export function petitionPortalRoutes(router: Routes, deps: Deps): void {
       check: validatePortalPetitioner,
       send: (tx, input) => submitPortalMatter(tx, deps, input),
     },
-    senderOf: matterByReceipt,
+    senderOf: findMatterByReceiptHash,
     async showProgress(ctx, following, sent) {
       const page = await progressPage(deps, following, sent, translatorFor(ctx))
       show(ctx, deps, 'damrongtham/tell/progress', page, sent.formState.status)

@@ -2,7 +2,7 @@ import type {Reader} from '#core'
 import type {Day} from '#thai'
 import {matterNumber, openMatterStates} from '../matter/matter.ts'
 
-export async function matterByReceipt(db: Reader, receiptHash: string) {
+export async function findMatterByReceiptHash(db: Reader, receiptHash: string) {
   const matter = await db
     .selectFrom('petitioner')
     .innerJoin('matter', 'matter.id', 'petitioner.matterId')

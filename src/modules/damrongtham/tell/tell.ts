@@ -2,7 +2,7 @@
 import type {Problem} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
-import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields'
+import {buildFieldError, optionalChoice, optionalText, requiredText} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {maxMatterTextLength, petitionerFeedbackAnswers} from '../notification/notification.ts'
@@ -37,7 +37,7 @@ export function portalPlaceField(districts: CentreLists['places']) {
 }
 
 export const petitionFields = {
-  title: field.parsedBy(field.text(200, {autocomplete: 'off'}), requiredText(200).transform(cleanText)),
+  title: field.withSchema(field.text(200, {autocomplete: 'off'}), requiredText(200).transform(cleanText)),
   what: field.textarea(maxMatterTextLength, {rows: 6, help: 'tell.whatHelp'}),
   place: portalPlaceField([]),
   spot: shortText(200),
@@ -47,7 +47,7 @@ export const petitionFields = {
   name: shortText(200),
   phone: shortText(60, {kind: 'tel', width: 'medium'}),
   address: shortText(400),
-  replyWay: field.parsedBy(
+  replyWay: field.withSchema(
     field.radios(replyChannels, 'tell.way'),
     optionalChoice(replyChannels).transform((chosen) => chosen ?? 'page'),
   ),
@@ -77,7 +77,8 @@ export function validatePortalPetitioner({
 }: Partial<PetitionInput>): Problem[] {
   const isUnnamed = petitionerKind === 'unnamed'
   const isNamed = petitionerKind === 'person' || petitionerKind === 'secret'
-  const when = (isWrong: unknown, at: string, key: string) => (isWrong ? [problemAt(at, `tell.problem.${key}`)] : [])
+  const when = (isWrong: unknown, at: string, key: string) =>
+    isWrong ? [buildFieldError(at, `tell.problem.${key}`)] : []
   return [
     ...Object.entries({name, phone, address}).flatMap(([at, typed]) => when(isUnnamed && typed, at, 'unnamed')),
     ...when(isNamed && !name, 'name', 'name'),

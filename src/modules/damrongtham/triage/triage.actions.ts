@@ -12,10 +12,10 @@ import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNatures} from '../matter/matter.ts'
 import {endMatter, validateMatterEnding} from '../notification/closing.actions.ts'
-import {listPetitionerChannels, problemIf} from '../notification/notification.actions.ts'
+import {fieldErrorIf, listPetitionerChannels} from '../notification/notification.actions.ts'
 import {matterClosingFields, textFieldMessageKeys} from '../notification/notification.fields.ts'
 import {maxMatterTextLength, petitionerChannels, thai} from '../notification/notification.ts'
-import {updateMatterTimelines, validateMatterActDate} from '../report/timeline.store.ts'
+import {updateMatterTimelines, validateMatterActionDate} from '../report/timeline.store.ts'
 import {canTriageMatter} from './triage.ts'
 
 export const triageFields = {
@@ -60,11 +60,11 @@ export async function triageMatter(tx: Tx, deps: Deps, id: string, input: Triage
   const isForHr = (await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
   const problems = [
     ...concern.problems,
-    ...(await validateMatterActDate(tx, matter, 'sortedOn', onDay)),
-    ...problemIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
-    ...problemIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && text === null),
+    ...(await validateMatterActionDate(tx, matter, 'sortedOn', onDay)),
+    ...fieldErrorIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
+    ...fieldErrorIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && text === null),
     ...(ending ? validateMatterEnding(ending, false) : []),
-    ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
+    ...fieldErrorIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
   ]
   if (ending && channel && !(await listPetitionerChannels(deps, tx.db, matter)).includes(channel))
     problems.push({field: 'way', message: {key: 'telling.problem.way'}})

@@ -2,12 +2,17 @@ import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {Routes} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {isConfirmedBar} from '../concern/concern.actions.ts'
-import {type ConcernAnswer, concernChoices, concernValues, parseConcernAnswer} from '../concern/concern.form.ts'
-import {barItems, redirectUnlessBarred} from '../concern/concern.routes.ts'
+import {
+  type ConcernAnswer,
+  loadAgencyHeadField,
+  parseConcernAnswer,
+  prefillConcernForm,
+} from '../concern/concern.form.ts'
+import {buildAccessBarListItems, redirectUnlessBarred} from '../concern/concern.routes.ts'
 import {listMatterBars} from '../concern/concern.store.ts'
-import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
+import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
 import {officeListField} from '../entry/entry.fields.ts'
 import {buildMatterChoices} from '../entry/entry.ts'
 import {handoverPath} from '../handover/handover.ts'
@@ -16,7 +21,7 @@ import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {listPetitionerChannels} from '../notification/notification.actions.ts'
 import {replyChannelOptions} from '../notification/notification.fields.ts'
-import {validateMatterActDate} from '../report/timeline.store.ts'
+import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {type TriageInput, triageFields, triageMatter} from './triage.actions.ts'
 import {canTriageMatter, listTriageOutcomes, triagePath} from './triage.ts'
 
@@ -31,7 +36,7 @@ export function triageRoutes(router: Routes, deps: Deps): void {
     async adapt(matter) {
       const {topic, importance} = buildMatterChoices(await loadCentreLists(db, clock.today()), matter)
       return {
-        ...(await concernChoices(deps, matter.unitId)),
+        ...(await loadAgencyHeadField(deps, matter.unitId)),
         topic: officeListField(topic),
         importance: officeListField(importance),
       }
@@ -43,7 +48,9 @@ export function triageRoutes(router: Routes, deps: Deps): void {
         label: t(`sorting.end.${value}`),
         help: t(`sorting.endHelp.${value}`, {topics}),
       }))
-      const names = barItems((await listMatterBars(db, matter.id)).filter(isConfirmedBar), t).map(({label}) => label)
+      const names = buildAccessBarListItems((await listMatterBars(db, matter.id)).filter(isConfirmedBar), t).map(
+        ({label}) => label,
+      )
       const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
       const channelOptions = replyChannelOptions(matter, await listPetitionerChannels(deps, db, matter), t)
       return {
@@ -66,19 +73,19 @@ export function triageRoutes(router: Routes, deps: Deps): void {
         importance,
         urgent,
         way: channel,
-        ...concernValues(await listMatterBars(db, matter.id)),
+        ...prefillConcernForm(await listMatterBars(db, matter.id)),
       }
     },
     version: ({version}) => version,
     page: (matter, t) => ({
-      ...leadWithMatterTitle('sorting')(matter, t),
+      ...prefixIntroWithMatterTitle('sorting')(matter, t),
       hidden: [{name: 'asksConcern', value: 'yes'}],
     }),
     check: async (input, matter) =>
       hasUnparsedField(input)
         ? [
             ...(await readTriageConcern(db, clock.today(), matter, input)).problems,
-            ...(await validateMatterActDate({db, today: clock.today()}, matter, 'sortedOn', input.sortedOn)),
+            ...(await validateMatterActionDate({db, today: clock.today()}, matter, 'sortedOn', input.sortedOn)),
           ]
         : [],
     async run(tx, matter, input, {version}) {
@@ -115,5 +122,5 @@ async function readTriageConcern(
   const isAnswered = matter.concernAskedOn !== null || settledBars.length > 0
   return isAnswered
     ? {bars: [], problems: []}
-    : {bars: null, problems: [problemAt('named', 'concern.problem.unanswered')]}
+    : {bars: null, problems: [buildFieldError('named', 'concern.problem.unanswered')]}
 }

@@ -3,7 +3,7 @@ import {conflict, forbidden, invalid, invalidField, notFound, pluckIds} from '#l
 import {findOfficialsByName, leftService, loadOfficialPositionsOnDate, syncTrainingEntries} from '#modules/personnel'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalChoice, problemAt} from '#web/fields'
+import {buildFieldError, optionalChoice} from '#web/fields'
 import {loadOfficialSummaries} from '../names.store.ts'
 import {validateStartBeforeEnd} from '../requested-year.ts'
 import {loadStaffIdsOnDate} from '../year/year.store.ts'
@@ -48,8 +48,8 @@ type CourseInput = Input<typeof courseFields>
  */
 export const validateCourse = (input: Partial<CourseInput>, named: number) => [
   ...validateStartBeforeEnd(input),
-  ...(input.provider === 'other' && input.organiser === null ? [problemAt('organiser', 'form.required')] : []),
-  ...((input.places ?? named) < named ? [problemAt('places', 'course.problem.fewer', {named})] : []),
+  ...(input.provider === 'other' && input.organiser === null ? [buildFieldError('organiser', 'form.required')] : []),
+  ...((input.places ?? named) < named ? [buildFieldError('places', 'course.problem.fewer', {named})] : []),
 ]
 
 async function buildCourseColumns(tx: Tx, unitId: string, input: CourseInput) {
@@ -103,7 +103,7 @@ export async function cancelCourse(tx: Tx, id: string, reason: string, version: 
  * Builds a result field and a certificate field for each participant. Someone nominated while the form was open is
  * missing from the submission and gets no result.
  */
-export const courseResultRows = (
+export const buildCourseResultFields = (
   people: readonly (CourseParticipant & Parameters<typeof fullName>[0])[],
   sent: object,
 ) =>
@@ -115,7 +115,9 @@ export const courseResultRows = (
       const result = field.select(courseResults, 'course.result', {label: 'course.resultOf', values, blank: null})
       return {
         result:
-          `result-${id}` in sent ? field.omissible(result) : field.parsedBy(result, optionalChoice(courseResults)),
+          `result-${id}` in sent
+            ? field.asRemovableField(result)
+            : field.withSchema(result, optionalChoice(courseResults)),
         certificate: field.text(240, {label: 'course.certificateOf', values, optional: true, width: 'medium'}),
       }
     },
@@ -123,7 +125,7 @@ export const courseResultRows = (
 
 export const courseResultFields = {
   cost: field.money({zero: true}),
-  rows: courseResultRows([], {}),
+  rows: buildCourseResultFields([], {}),
   reason: field.textarea(2000, {rows: 2, optional: true, help: true}),
 }
 
@@ -136,7 +138,7 @@ export function validateCourseResults(
     (it) =>
       it.result !== 'named' && rows.some(({key, result}) => key === it.id && result !== null && result !== it.result),
   )
-  return corrects && reason === null ? [problemAt('reason', 'form.required')] : []
+  return corrects && reason === null ? [buildFieldError('reason', 'form.required')] : []
 }
 
 type ParticipantResult = Pick<CourseParticipant, 'result' | 'certificate'>

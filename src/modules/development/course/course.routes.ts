@@ -16,7 +16,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {choices, optionalText} from '#web/fields'
+import {multipleChoiceSchema, optionalText} from '#web/fields'
 import {developmentYearCrumbs, formatTrainingPeriod, requireDevelopmentYear} from '../requested-year.ts'
 import {countDevelopmentNeeds, type DevelopmentYearKey} from '../year/year.store.ts'
 import {developmentYearPath, isDevelopmentYearClosed} from '../year/year.ts'
@@ -28,7 +28,7 @@ const courseRoute = coursePath(':id')
 const maxNameListLength = 40_000
 
 const nominationFields = {
-  planned: field.omissible(field.custom({kind: 'checkboxes'}, choices<string>([]))),
+  planned: field.asRemovableField(field.custom({kind: 'checkboxes'}, multipleChoiceSchema<string>([]))),
   names: field.textarea(maxNameListLength, {help: true, rows: 8, optional: true}),
 }
 
@@ -108,7 +108,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
       if (options.length === 0 && !body.planned)
         return {
           planned: null,
-          names: field.parsedBy(
+          names: field.withSchema(
             field.textarea(maxNameListLength, {help: true, rows: 8}),
             optionalText(maxNameListLength),
           ),
@@ -116,7 +116,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
       // Also accept the IDs of current participants. Another user may have nominated a ticked candidate while this form
       // was open, which should not cause a validation error.
       const named = (await listCourseParticipants(deps.db, course.id)).map(({officialId}) => officialId)
-      const known = choices([...pluckIds(candidates), ...named])
+      const known = multipleChoiceSchema([...pluckIds(candidates), ...named])
       return {planned: field.custom({kind: 'checkboxes', options, optional: true}, known)}
     },
     run: (tx, {id}, {planned, names}) => act.nominateParticipants(tx, id, planned ?? [], names ?? ''),
@@ -128,7 +128,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
       return {...course, people: await listVisibleParticipants(deps.db, ctx.state.caller.ability, 'judge', course.id)}
     },
     fields: act.courseResultFields,
-    adapt: ({people}, ctx) => ({rows: act.courseResultRows(people, ctx.state.body)}),
+    adapt: ({people}, ctx) => ({rows: act.buildCourseResultFields(people, ctx.state.body)}),
     widgets: ({state}) => (state === 'planned' ? {reason: null} : {}),
     values: ({state, cost, people}) =>
       Object.fromEntries([

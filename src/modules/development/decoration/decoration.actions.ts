@@ -14,7 +14,7 @@ import {
 import {isSamePerson} from '#services/from-paper'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, plainOptions, type RowSelection, requireSelectedRows} from '#web'
-import {choice, problemAt} from '#web/fields'
+import {buildFieldError, choice} from '#web/fields'
 import {type DecorationFamily, type DecorationProposal, decorationProposals} from './decoration.ts'
 import {hasDecorationOrHigher, normaliseDecorationName} from './eligibility.ts'
 import {
@@ -29,15 +29,19 @@ const decorationOptions = plainOptions(decorationNames)
 
 export const decorationStepFields = {
   step: field.custom({kind: 'radios'}, z.unknown()),
-  letter: field.omissible(field.text(100, {width: 'medium'})),
-  sentOn: field.omissible(field.actDay()),
-  gazette: field.omissible(field.text(200, {help: true})),
-  grantedOn: field.omissible(field.date()),
-  decoration: field.omissible(field.custom({kind: 'select', options: decorationOptions}, choice(decorationNames))),
-  ground: field.omissible(field.textarea(1000, {help: true})),
-  whyDropped: field.omissible(field.parsedBy(field.text(1000, {optional: true, help: true}), field.text(1000).schema)),
-  reason: field.omissible(
-    field.parsedBy(field.text(2000, {label: 'decoration.whyBack', optional: true}), correctionReason.schema),
+  letter: field.asRemovableField(field.text(100, {width: 'medium'})),
+  sentOn: field.asRemovableField(field.actDay()),
+  gazette: field.asRemovableField(field.text(200, {help: true})),
+  grantedOn: field.asRemovableField(field.date()),
+  decoration: field.asRemovableField(
+    field.custom({kind: 'select', options: decorationOptions}, choice(decorationNames)),
+  ),
+  ground: field.asRemovableField(field.textarea(1000, {help: true})),
+  whyDropped: field.asRemovableField(
+    field.withSchema(field.text(1000, {optional: true, help: true}), field.text(1000).schema),
+  ),
+  reason: field.asRemovableField(
+    field.withSchema(field.text(2000, {label: 'decoration.whyBack', optional: true}), correctionReason.schema),
   ),
 }
 
@@ -80,10 +84,10 @@ export function adaptDecorationFields(view: DecorationView, body: Record<string,
 }
 
 export function validateDecorationStep({sentOn, grantedOn}: StepInput, year: number, today: Day) {
-  if (sentOn && sentOn > today) return [problemAt('sentOn', 'decoration.problem.notYet')]
+  if (sentOn && sentOn > today) return [buildFieldError('sentOn', 'decoration.problem.notYet')]
   if (grantedOn && toBuddhistCalendarYear(grantedOn) < year)
-    return [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
-  return grantedOn && grantedOn > today ? [problemAt('grantedOn', 'decoration.problem.notYet')] : []
+    return [buildFieldError('grantedOn', 'decoration.problem.beforeYear', {year})]
+  return grantedOn && grantedOn > today ? [buildFieldError('grantedOn', 'decoration.problem.notYet')] : []
 }
 
 /**
@@ -110,7 +114,7 @@ type ListSelection = {year: number; view: DecorationView; within?: (row: Decorat
  * @returns the number of rows
  * @throws Refusal
  */
-export async function applyDecorationStep(
+export async function applyDecorationBulkAction(
   tx: Tx,
   {year, view, within = () => true}: ListSelection,
   ticks: RowSelection,
@@ -167,9 +171,9 @@ async function propose(
     const rowId = `${career.id}-${family}`
     const {name, unitId, id: officialId} = career
     const columns = {...choice, decoration, family}
-    if (hasDecorationOrHigher(career, decoration)) problems.push(problemAt('', 'decoration.problem.held', {name}))
+    if (hasDecorationOrHigher(career, decoration)) problems.push(buildFieldError('', 'decoration.problem.held', {name}))
     else if (occupied.has(rowId) && proposal?.family !== family)
-      problems.push(problemAt('', 'decoration.problem.twice', {name}))
+      problems.push(buildFieldError('', 'decoration.problem.twice', {name}))
     else if (proposal) await decorationProposals.change(tx, proposal, columns, 'changed')
     else added.push({unitId, officialId, year, state: 'proposed' as const, ...columns})
     occupied.add(rowId)

@@ -26,10 +26,10 @@ import {
 } from '#web'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
 import {decorationListType} from '../document/document.ts'
-import {buildObjectionQuestions, buildUnsignedNomineeQuestions} from '../document/warnings.ts'
+import {buildObjectionQuestions, buildUnapprovedNomineeConfirmations} from '../document/warnings.ts'
 import {
   adaptDecorationFields,
-  applyDecorationStep,
+  applyDecorationBulkAction,
   canEditDecorationRow,
   decorationStepFields,
   isOwnDecorationRow,
@@ -40,16 +40,16 @@ import {decorationsPath} from './decoration.ts'
 import {citation, type DecorationCriteria, findDecorationCriteria, findHighestDecoration} from './eligibility.ts'
 import {decorationImportPath} from './import.actions.ts'
 import {
-  careerUpTo,
   type DecorationListRow,
   type DecorationView,
   decorationOfficialsFilter,
   decorationViews,
+  findCeremonyDateIfPast,
+  getUnitIdForDecorationList,
   isEligibilityYear,
-  listedUnitId,
   loadDecorationListIndex,
   loadDecorationRows,
-  pastDecorationReferenceDate,
+  omitDecorationsAfterYear,
   streamDecorationRows,
   toBuddhistCalendarYear,
 } from './list.ts'
@@ -72,7 +72,7 @@ function buildRowNotes({why, proposal}: DecorationListRow, t: Translate): string
 
 function formatListRow(row: DecorationListRow, unit: string, year: number, t: Translate) {
   const {id, name, post} = row.career
-  const highest = findHighestDecoration(careerUpTo(row.career, year))
+  const highest = findHighestDecoration(omitDecorationsAfterYear(row.career, year))
   const cells = [
     post,
     highest ? t('decoration.heldOn', {name: highest.name, day: highest.on}) : '',
@@ -149,10 +149,10 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       const unitId = (await findRootUnitId(deps.db)) ?? ''
       return [
         ...buildObjectionQuestions(rows),
-        ...(await buildUnsignedNomineeQuestions(deps.db, {unitId, matter: decorationListType, year}, rows)),
+        ...(await buildUnapprovedNomineeConfirmations(deps.db, {unitId, matter: decorationListType, year}, rows)),
       ]
     },
-    run: (tx, request, input) => applyDecorationStep(tx, request, toRowSelection(input), input),
+    run: (tx, request, input) => applyDecorationBulkAction(tx, request, toRowSelection(input), input),
     redirect: (_, {address}) => address({}),
     flash: (count) => ({key: 'decoration.said', values: {count}}),
   })
@@ -165,7 +165,7 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const today = clock.today()
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
   const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : toBuddhistCalendarYear(today)
-  const pastDay = pastDecorationReferenceDate(year, today)
+  const pastDay = findCeremonyDateIfPast(year, today)
   const directory = await (pastDay ? loadUnitDirectoryOnDate(db, pastDay) : unitDirectory(db))
   const view =
     decorationViews.find((each) => each === query.view) ??
@@ -175,8 +175,8 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
     unit === '' || id === unit || (!!id && isWithin(directory.get(id)?.parentId))
   return {
     ...{year, view, unit, directory, today, isWithin},
-    within: ({career}: DecorationListRow) => isWithin(listedUnitId(career)),
-    unitOf: ({career}: DecorationListRow) => directory.get(listedUnitId(career))?.label ?? '',
+    within: ({career}: DecorationListRow) => isWithin(getUnitIdForDecorationList(career)),
+    unitOf: ({career}: DecorationListRow) => directory.get(getUnitIdForDecorationList(career))?.label ?? '',
     address: (other: Record<string, string>, end = '') =>
       withQuery(decorationsPath + end, {year, view, unit, ...other}),
   }

@@ -2,7 +2,7 @@
 // force.
 
 import type {Message} from '#lib'
-import {wordKey} from '#lib/tables'
+import {normaliseForMatching} from '#lib/tables'
 import {
   adjustStartForServiceBreaks,
   type Career,
@@ -54,7 +54,7 @@ const spellings = new Map(
   decorationNames.flatMap((name) =>
     [name, ...name.split(/[ ()]+/).filter(Boolean)].flatMap((each) => [
       [each, name] as const,
-      [wordKey(each), name] as const,
+      [normaliseForMatching(each), name] as const,
     ]),
   ),
 )
@@ -62,10 +62,10 @@ const spellings = new Map(
 /** Returns the canonical name of a decoration from its full or abbreviated name, or null if it is not recognised. */
 export const normaliseDecorationName = (text: string): string | null =>
   spellings.get(text) ??
-  spellings.get(wordKey(text)) ??
+  spellings.get(normaliseForMatching(text)) ??
   text
     .split(/[\s()]+/)
-    .map((word) => spellings.get(wordKey(word)))
+    .map((word) => spellings.get(normaliseForMatching(word)))
     .find(Boolean) ??
   null
 
@@ -108,7 +108,7 @@ const breakNotes = ({breaks = []}: Career): Message[] =>
  */
 export type DecorationEligibility = {decoration: string | null; why: Message[]}
 
-export function checkOrderEligibility(career: Career, terms: DecorationCriteria): DecorationEligibility {
+export function checkRoyalOrderEligibility(career: Career, terms: DecorationCriteria): DecorationEligibility {
   const {personnelType, grade, enteredOn} = career
   const {ladders} = terms
   const ladder = ladders[grade ?? ''] ?? ladders[`${personnelType} ${grade}`] ?? ladders[personnelType]

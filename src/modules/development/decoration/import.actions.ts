@@ -2,19 +2,19 @@
 
 import {type Caller, can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {buildVocabulary, type TableForm} from '#lib/tables'
+import {buildVocabulary, type ImportTableDefinition} from '#lib/tables'
 import {
+  createImportRowOfficialFinder,
   decorationNames,
   isOwnFile,
   lockDecorations,
-  officialFinder,
   personColumns,
   unitDirectory,
 } from '#modules/personnel'
-import {differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {type ImportHandler, listDifferingFields, readAllRowsOrReject} from '#services/imports'
 import {addYears, type Day} from '#thai'
 import {field, parseFields} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {loadOfficialSummaries} from '../names.store.ts'
 import {readAppointmentDay} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
@@ -44,7 +44,7 @@ function listSpellings(decoration: string): string[] {
   )
 }
 
-const tableForm = (today: Day): TableForm => ({
+const tableForm = (today: Day): ImportTableDefinition => ({
   name: 'decorations',
   people: true,
   carriesKeys: true,
@@ -80,10 +80,10 @@ const rowFields = {decoration: field.text(255), validFrom: field.date(), gazette
  * official's file already has that class.
  * @throws Refusal forbidden
  */
-export async function decorationsIntake(
+export async function buildDecorationsImport(
   {db, keys, clock}: Deps,
   {ability}: Caller,
-): Promise<ImportHandler & {form: TableForm}> {
+): Promise<ImportHandler & {form: ImportTableDefinition}> {
   const mayEdit = (unitId = '') => can(ability, 'edit', 'DecorationProposal', {unitId})
   const unit = [...(await unitDirectory(db)).values()].find(({id}) => mayEdit(id))
   if (!unit) throw forbidden()
@@ -94,21 +94,21 @@ export async function decorationsIntake(
     form,
     atOnce: true,
     async take(tx, _, table) {
-      const findOfficial = await officialFinder(tx.db, keys, table.rows, {
+      const findOfficial = await createImportRowOfficialFinder(tx.db, keys, table.rows, {
         provinceId: unit.provinceId,
         includes: async (id) => mayEdit((await loadOfficialSummaries(tx.db, [id])).get(id)?.unitId),
         unknown: 'decoration.problem.unknown',
       })
       const added = await readAllRowsOrReject(table, form.columns, async (values) => {
         if (!values.decoration && !values.validFrom && !values.gazette)
-          return {skipped: problemAt('decoration', 'decoration.problem.none')}
+          return {skipped: buildFieldError('decoration', 'decoration.problem.none')}
         const {decoration, validFrom, gazette} = parseFields(rowFields, values)
         const officialId = await findOfficial(values)
         if (typeof officialId !== 'string') return {unmatched: officialId}
-        if (await isOwnFile(tx, officialId)) return {skipped: problemAt('name', 'decoration.problem.own')}
+        if (await isOwnFile(tx, officialId)) return {skipped: buildFieldError('name', 'decoration.problem.own')}
         const {entries, addDecoration} = await lockDecorations(tx, keys, officialId)
         const entry = entries.find(({details}) => normaliseDecorationName(String(details.decoration)) === decoration)
-        if (entry) return {known: differingFields({validFrom, gazette}, {...entry, ...entry.details})}
+        if (entry) return {known: listDifferingFields({validFrom, gazette}, {...entry, ...entry.details})}
         await addDecoration({decoration, validFrom, gazette})
         const enteredOn = await readAppointmentDay(tx.db, officialId)
         // A decoration dated before the first appointment is imported with a warning, because earlier service elsewhere

@@ -1,7 +1,7 @@
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {type DefinePages, formGroup} from '#web'
 import {decorationsPath} from './decoration.ts'
-import {decorationImportPath, decorationsIntake, maxDecorationImportRows} from './import.actions.ts'
+import {buildDecorationsImport, decorationImportPath, maxDecorationImportRows} from './import.actions.ts'
 
 export const decorationImportRoutes: DefinePages = (router, deps) => {
   formGroup(router, deps, {
@@ -9,13 +9,13 @@ export const decorationImportRoutes: DefinePages = (router, deps) => {
     above: (_, t) => [{label: t('decoration.title'), href: decorationsPath}],
   })('import', {
     path: decorationImportPath,
-    load: ({state}) => decorationsIntake(deps, state.caller),
+    load: ({state}) => buildDecorationsImport(deps, state.caller),
     fields: {file: tableUploadField('decoration.file', maxDecorationImportRows)},
     view: 'table-upload',
     ...buildImportFormOptions(deps, 'decorations'),
   })
   router.get(`${decorationImportPath}/example.xlsx`, async (ctx) => {
-    const {form} = await decorationsIntake(deps, ctx.state.caller)
+    const {form} = await buildDecorationsImport(deps, ctx.state.caller)
     await sendExampleWorkbook(ctx, 'decoration.file', form.columns)
   })
 }

@@ -8,7 +8,7 @@ import {listYearAndPendingProposals} from './decoration.store.ts'
 import {type DecorationFamily, type DecorationProposal, decorationProposalStates} from './decoration.ts'
 import {
   checkMedalEligibility,
-  checkOrderEligibility,
+  checkRoyalOrderEligibility,
   type DecorationEligibility,
   findDecorationCriteria,
   hasDecorationOrHigher,
@@ -50,13 +50,13 @@ export const decorationReferenceDate = (year: number): Day =>
  * Returns the year's ceremony date if it has passed. Until then it returns undefined, and the list uses current
  * personnel data.
  */
-export const pastDecorationReferenceDate = (year: number, today: Day): Day | undefined =>
+export const findCeremonyDateIfPast = (year: number, today: Day): Day | undefined =>
   decorationReferenceDate(year) < today ? decorationReferenceDate(year) : undefined
 
-export const listedUnitId = ({formerUnitId, unitId}: Career): string => formerUnitId ?? unitId
+export const getUnitIdForDecorationList = ({formerUnitId, unitId}: Career): string => formerUnitId ?? unitId
 
 /** Returns a career without the decorations of later years. */
-export const careerUpTo = (career: Career, year: number): Career => ({
+export const omitDecorationsAfterYear = (career: Career, year: number): Career => ({
   ...career,
   decorations: career.decorations.filter(({on}) => !on || toBuddhistCalendarYear(on) <= year),
 })
@@ -85,7 +85,9 @@ function findObjections(
 ): Message[] {
   if (state !== 'proposed' && state !== 'sent') return []
   return [
-    ...(hasDecorationOrHigher(careerUpTo(career, year - 1), decoration) ? [{key: 'decoration.why.granted'}] : []),
+    ...(hasDecorationOrHigher(omitDecorationsAfterYear(career, year - 1), decoration)
+      ? [{key: 'decoration.why.granted'}]
+      : []),
     ...(verdict?.decoration === null && ground === null ? verdict.why : []),
   ]
 }
@@ -113,7 +115,7 @@ export async function* streamDecorationRows(
   among?: string[],
 ): AsyncGenerator<DecorationListRow> {
   const [careers, made] = await Promise.all([
-    streamCareers(db, officials, among, pastDecorationReferenceDate(year, today)),
+    streamCareers(db, officials, among, findCeremonyDateIfPast(year, today)),
     listYearAndPendingProposals(db, year),
   ])
   const keyed = (some: DecorationProposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
@@ -125,7 +127,11 @@ export async function* streamDecorationRows(
       const id = `${career.id}-${family}`
       const proposal = byKey.get(id) ?? null
       const ofFile =
-        terms && (family === 'order' ? checkOrderEligibility : checkMedalEligibility)(careerUpTo(career, year), terms)
+        terms &&
+        (family === 'order' ? checkRoyalOrderEligibility : checkMedalEligibility)(
+          omitDecorationsAfterYear(career, year),
+          terms,
+        )
       const verdict = ofFile && blockIfPending(ofFile, awaited.get(id))
       if (proposal) {
         const why = findObjections(proposal, career, verdict)
@@ -147,10 +153,10 @@ export const loadDecorationListIndex = cached(async (db, officials: SqlCondition
   const groups = new Map<string, {view: DecorationView; unitId: string; listedIn: string; places: RowIndexEntry[]}>()
   let at = 0
   for await (const {view, family, career} of streamDecorationRows(db, officials, year, today)) {
-    const group = groups.getOrInsertComputed(`${view} ${career.unitId} ${listedUnitId(career)}`, () => ({
+    const group = groups.getOrInsertComputed(`${view} ${career.unitId} ${getUnitIdForDecorationList(career)}`, () => ({
       view,
       unitId: career.unitId,
-      listedIn: listedUnitId(career),
+      listedIn: getUnitIdForDecorationList(career),
       places: [],
     }))
     group.places.push({at: at++, officialId: career.id, name: career.name, family})

@@ -1,24 +1,24 @@
 import {type Deps, insertOrRefuse, type Reader, type Tx} from '#core'
 import {conflict, invalid} from '#lib'
 import {
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   findPaperApproval,
   submitForApproval,
   validateAmendmentDay,
   validateAmendmentReason,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
   type YearlyProposal,
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type PaperAct} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {findDevelopmentYear} from '../year/year.store.ts'
 import {developmentDocumentTemplate} from './document.paper.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
 import {
   type DevelopmentDocumentKey,
-  developmentApprovalActName,
+  developmentApprovalOnPaperKey,
   developmentDocumentSubject,
   developmentDocuments,
   developmentPlanType,
@@ -64,7 +64,7 @@ export async function proposeDevelopmentDocument(
   if (problems.length > 0) throw invalid(problems)
   developmentDocuments.tell(tx, document, 'proposed', note ? {reason: note} : {})
   if (earlier)
-    await markFromPaper(tx, deps, developmentApprovalActName, {subjectId: id, unitId: document.unitId}, earlier)
+    await markFromPaper(tx, deps, developmentApprovalOnPaperKey, {subjectId: id, unitId: document.unitId}, earlier)
   return submitForApproval(tx, deps, {...input, matter: document.matter, subjectId: id})
 }
 
@@ -89,7 +89,7 @@ async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string})
   return {document, ...findPaperApproval(await readDevelopmentApprovals(tx.db, document), entry)}
 }
 
-export const developmentApprovalPaperAct: PaperAct = {
+export const developmentApprovalOnPaperHandler: OnPaperHandler = {
   label: 'developmentDocument.signedAct',
   subject: developmentDocumentSubject,
   async labelOf({db}, id) {
@@ -98,19 +98,19 @@ export const developmentApprovalPaperAct: PaperAct = {
   },
   async power(typing, actedOn) {
     const document = await findDevelopmentDocument(typing.db, {id: actedOn.subjectId})
-    return createApprovalAuthority(document?.matter ?? developmentPlanType)(typing, actedOn)
+    return createApprovalSigningPolicyLoader(document?.matter ?? developmentPlanType)(typing, actedOn)
   },
   mayKeep: async (db, ability, {subjectId}) => Boolean(await developmentDocuments.one(db, ability, subjectId)),
   async correct(tx, entry, facts, deps) {
     const {document, decisionId, previousDay} = await lockPaperApproval(tx, entry)
     const problems = validateAmendmentDay('doneOn', facts.doneOn, previousDay)
     if (problems.length > 0) throw invalid(problems)
-    await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
+    await correctPriorPaperApproval(tx, deps, {...entry, decisionId}, facts)
     developmentDocuments.tell(tx, document, 'approved')
   },
   async withdraw(tx, entry, reason, deps) {
     const {decisionId} = await lockPaperApproval(tx, entry)
-    await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
+    await withdrawPriorPaperApproval(tx, {...entry, decisionId}, reason)
     await restorePreviousApproval(tx, deps, entry.subjectId)
   },
 }

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {listOfficialIdsAndNames} from '#modules/personnel'
-import {type ApprovalKind, yearlyDocumentRoutes} from '#services/approvals'
+import {type ApprovalKind, yearlyDocumentApprovalRoutes} from '#services/approvals'
 import {isSamePerson} from '#services/from-paper'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {citation} from '../decoration/eligibility.ts'
@@ -11,7 +11,7 @@ import {
   buildDevelopmentSheet,
   developmentDocumentTemplate,
   developmentPrintView,
-  readFrozenText,
+  readSubmittedDevelopmentText,
   requireDevelopmentAuthor,
 } from './document.paper.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
@@ -29,7 +29,7 @@ import {listDevelopmentDocumentWarnings} from './warnings.ts'
 const approvalKind = (matter: DevelopmentDocumentType): ApprovalKind => ({
   label: `developmentDocument.matter.${matter}`,
   subject: developmentDocumentSubject,
-  routes: yearlyDocumentRoutes,
+  routes: yearlyDocumentApprovalRoutes,
   href: developmentDocumentPath,
   draw: buildDevelopmentDocument,
   propose: proposeDevelopmentDocument,
@@ -38,7 +38,9 @@ const approvalKind = (matter: DevelopmentDocumentType): ApprovalKind => ({
   warnings: (deps, id, lang) => listDevelopmentDocumentWarnings(deps, id, translator(lang)),
   async toSign(db, id, signature) {
     const {open} = await readDevelopmentApprovals(db, {id})
-    return open ? {view: developmentPrintView, model: buildDevelopmentSheet(id, readFrozenText(open), signature)} : null
+    return open
+      ? {view: developmentPrintView, model: buildDevelopmentSheet(id, readSubmittedDevelopmentText(open), signature)}
+      : null
   },
   async ended(tx, id, {state}, deps) {
     if (state !== 'approved') return restorePreviousApproval(tx, deps, id)

@@ -14,7 +14,7 @@ import {callout, loadRecordPanels, pageHead} from '#web'
 import {decorationsPath} from '../decoration/decoration.ts'
 import {developmentYearCrumbs} from '../requested-year.ts'
 import {developmentApprovalKinds} from './document.approval.ts'
-import {readFrozenText} from './document.paper.ts'
+import {readSubmittedDevelopmentText} from './document.paper.ts'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {
   type DevelopmentDocument,
@@ -42,7 +42,7 @@ export async function developmentDocumentPage(deps: Deps, caller: Caller, docume
   const requests = await readDevelopmentApprovals(db, document)
   const {open, approved} = requests
   const current = open ?? approved[0]
-  const text = current ? readFrozenText(current) : await buildDevelopmentDraft(db, document)
+  const text = current ? readSubmittedDevelopmentText(current) : await buildDevelopmentDraft(db, document)
   const differences = current && !open ? await listRequestDifferences(deps, db, current) : []
   const items = differences.map(({key, values}) => ({text: t(key, values), href: null}))
   const history = await loadTimeline(deps, caller, developmentDocumentSubject, id, lang)

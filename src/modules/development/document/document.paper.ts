@@ -9,7 +9,7 @@ import {
   listDecisionSteps,
   loadOfficeNames,
   parseDecisionContent,
-  parseFrozenNames,
+  parseNamesAtSubmission,
   toDocumentView,
 } from '#services/approvals'
 import {type DocumentTemplate, type RequireAuthor, readSignatureLines} from '#services/documents'
@@ -26,10 +26,10 @@ type Text = Pick<ApprovalRequest, 'title' | 'unitId' | 'unitName' | 'document'>
 
 export const developmentPrintView = 'development/document/print'
 
-export const readFrozenText = (request: DecisionTable): Text => ({
+export const readSubmittedDevelopmentText = (request: DecisionTable): Text => ({
   title: request.title,
   unitId: request.unitId,
-  unitName: parseFrozenNames(request)?.[request.unitId] ?? '',
+  unitName: parseNamesAtSubmission(request)?.[request.unitId] ?? '',
   document: parseDecisionContent(request),
 })
 
@@ -74,7 +74,12 @@ async function drawSigned(_: Deps, db: Reader, id: string) {
     const step = (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
     if (step?.signature)
       return {
-        model: buildDevelopmentSheet(id, readFrozenText(request), readSignatureLines(step.signature), step.signedOn),
+        model: buildDevelopmentSheet(
+          id,
+          readSubmittedDevelopmentText(request),
+          readSignatureLines(step.signature),
+          step.signedOn,
+        ),
         named: [],
       }
   }

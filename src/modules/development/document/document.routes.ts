@@ -1,7 +1,7 @@
 import {can} from '#core'
 import {notFound} from '#lib'
 import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
-import {draftCallout, showDraftDocument, showIssuedDocument} from '#services/documents'
+import {buildDraftLinksNotice, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {type Ctx, type DefinePages, formGroup, loadById, parseQueryParams, show} from '#web'
 import {requireDevelopmentYear} from '../requested-year.ts'
 import {ensureDevelopmentDocument, proposeDevelopmentDocument} from './document.actions.ts'
@@ -10,13 +10,13 @@ import {
   buildDevelopmentDraftSheet,
   developmentDocumentTemplate,
   developmentPrintView,
-  readFrozenText,
+  readSubmittedDevelopmentText,
 } from './document.paper.ts'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {
   type DevelopmentDocument,
   type DevelopmentDocumentKey,
-  developmentApprovalActName,
+  developmentApprovalOnPaperKey,
   developmentDocumentPath,
   developmentDocumentSubject,
   developmentDocuments,
@@ -57,21 +57,21 @@ export const developmentDocumentRoutes: DefinePages = (router, deps) => {
     const {draft, edition} = parseQueryParams(ctx)
     if (approved.length > 0 && !draft && (edition || !open))
       return showIssuedDocument(ctx, deps, developmentDocumentTemplate(document.matter), document.id)
-    const text = open ? readFrozenText(open) : await buildDevelopmentDraft(deps.db, document)
+    const text = open ? readSubmittedDevelopmentText(open) : await buildDevelopmentDraft(deps.db, document)
     await showDraftDocument(ctx, deps, developmentPrintView, await buildDevelopmentDraftSheet(deps, document.id, text))
   })
   addYearlyProposalForms<DevelopmentDocument>(router, deps, {
     path,
     messages,
     subject: developmentDocumentSubject,
-    signedAct: developmentApprovalActName,
+    signedAct: developmentApprovalOnPaperKey,
     load: loadById(deps, developmentDocuments, 'propose'),
     above: (row, t) => [
       ...developmentDocumentCrumbs(row, t),
       {label: developmentDocumentTitle(row, t), href: developmentDocumentPath(row.id)},
     ],
     draftLinks: ({id, matter}, t) =>
-      draftCallout(t, requestDocumentName(matter), id, `${developmentDocumentPath(id)}/print?draft=1`),
+      buildDraftLinksNotice(t, requestDocumentName(matter), id, `${developmentDocumentPath(id)}/print?draft=1`),
     warnings: ({id}, t) => listDevelopmentDocumentWarnings(deps, id, t),
     propose: proposeDevelopmentDocument,
   })

@@ -1,8 +1,13 @@
 // Builds the text of the development plan and of the decorations list from the records of their year.
 import {inBatches, type Reader, translator} from '#core'
 import {loadOfficialPositionsOnDate, loadUnitDirectoryOnDate, type OfficialPositionSummary} from '#modules/personnel'
-import {type ApprovalKind, createNameFreezer, markAmendment, toDocumentBlocks} from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {
+  type ApprovalKind,
+  appendAmendmentNumberToTitle,
+  createSubmittedNameLookup,
+  toDocumentBlocks,
+} from '#services/approvals'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {decorationReferenceDate} from '../decoration/list.ts'
@@ -10,11 +15,11 @@ import {readPlanSections} from '../year/year.live.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
 import {type DevelopmentDocumentKey, developmentDocumentTitle, developmentPlanType} from './document.ts'
 
-type FreezeName = ReturnType<typeof createNameFreezer>['say']
+type FreezeName = ReturnType<typeof createSubmittedNameLookup>['say']
 
 async function buildPlan(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey, province: string) {
   const sections = await readPlanSections(db, {unitId, fiscalYear: year}, fiscalYearEnd(year), translator('th'))
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: matter,
     unitId,
     shipped: `
@@ -67,7 +72,7 @@ async function buildList(
     head: ['ลำดับ', 'ชื่อ-นามสกุล', 'ตำแหน่งและสังกัด', 'ชั้นที่ขอ', 'หมายเหตุ'],
     rows,
   }
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: matter,
     unitId,
     shipped: `
@@ -82,12 +87,12 @@ export const buildDevelopmentDocument: ApprovalKind['draw'] = async (db, id, fro
   const document = await findDevelopmentDocument(db, {id})
   if (!document) return null
   const {unitId, matter} = document
-  const {say: freezeName, usedNames: names} = createNameFreezer(frozenNames)
+  const {say: freezeName, usedNames: names} = createSubmittedNameLookup(frozenNames)
   const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
   const body = await (matter === developmentPlanType ? buildPlan : buildList)(db, document, province, freezeName)
   // The amendment number is the count of approvals so far. Store it with the request, because approving this request
   // raises the count and would otherwise change the title.
   const amendment = freezeName('amendment', String((await readDevelopmentApprovals(db, document)).approved.length))
-  const title = markAmendment(developmentDocumentTitle(document), amendment)
+  const title = appendAmendmentNumberToTitle(developmentDocumentTitle(document), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}
 }

@@ -1,7 +1,7 @@
 // The development plan or the decorations list of a year, as a document that the governor approves.
 // The row only identifies the document. Its approval requests hold the texts, states, dates and signatures.
 import {buildNameLookup, entity, translator} from '#core'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import {developmentEditorRoles, developmentPath, type VersionedRowColumns} from '../year/year.ts'
 
 export const developmentPlanType = 'development-plan'
@@ -25,7 +25,7 @@ declare module '#core' {
 }
 
 export const developmentDocumentSubject = 'DevelopmentDocument'
-export const developmentApprovalActName = 'development-document-approved'
+export const developmentApprovalOnPaperKey = 'development-document-approved'
 export const developmentDocumentPath = (id: string): string => `${developmentPath}/documents/${id}`
 export const newDevelopmentDocumentPath = ({matter, year}: DevelopmentDocumentKey): string =>
   `${developmentDocumentPath('new')}?matter=${matter}&year=${year}`
@@ -50,7 +50,7 @@ export const developmentDocuments = entity('developmentDocument', {
       for (const matter of developmentDocumentTypes) {
         const condition = {matter, unitId: {$in: unitIds[matter]}}
         allow(['read', 'propose'], developmentDocumentSubject, condition)
-        allow(proposerActions, 'Decision', condition)
+        allow(approvalSubmitterPermissions, 'Decision', condition)
       }
     },
   },

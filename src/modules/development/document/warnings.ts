@@ -1,7 +1,7 @@
 // Warnings for the people who propose, sign and send the development plan and the decorations list.
 import {type Deps, type Reader, sqlTrue, type Translate} from '#core'
 import type {Message} from '#lib'
-import {parseDecisionContent, parseFrozenNames} from '#services/approvals'
+import {parseDecisionContent, parseNamesAtSubmission} from '#services/approvals'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {type DecorationListRow, streamDecorationRows} from '../decoration/list.ts'
 import {loadDevelopmentFigures} from '../year/year.store.ts'
@@ -53,14 +53,14 @@ export const buildObjectionQuestions = (rows: DecorationListRow[]): Message[] =>
  * Returns a confirmation question for each nomination that is missing from the signed decorations list, or appears
  * there with a different decoration. Returns none if no list was signed.
  */
-export async function buildUnsignedNomineeQuestions(
+export async function buildUnapprovedNomineeConfirmations(
   db: Reader,
   key: DevelopmentDocumentKey,
   rows: DecorationListRow[],
 ): Promise<Message[]> {
   const [signed] = (await readDevelopmentApprovals(db, await findDevelopmentDocument(db, key))).approved
   if (!signed) return []
-  const names = parseFrozenNames(signed) ?? {}
+  const names = parseNamesAtSubmission(signed) ?? {}
   const signedRows = parseDecisionContent(signed).blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
   const entries = new Set(signedRows.map(([, name, , decoration]) => `${name?.text} ${decoration?.text}`))
   return rows

@@ -17,7 +17,7 @@ import {assertRecordUnused} from '#services/disposal'
 import type {JobRunner} from '#services/jobs'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {resolveNomineeIds} from '../course/course.actions.ts'
 import {loadOfficialSummaries} from '../names.store.ts'
 import {validateStartBeforeEnd} from '../requested-year.ts'
@@ -130,7 +130,7 @@ export const validatePlanActivity = (input: Partial<ActivityInput>, {fiscalYear}
   ...validateStartBeforeEnd(input),
   ...(['startsOn', 'endsOn'] as const)
     .filter((name) => input[name] && fiscalYearOf(input[name]) !== fiscalYear)
-    .map((name) => problemAt(name, 'individualPlan.problem.year', {year: fiscalYear})),
+    .map((name) => buildFieldError(name, 'individualPlan.problem.year', {year: fiscalYear})),
 ]
 
 async function lockUnfinishedActivity(tx: Tx, plan: IndividualPlan, id: string): Promise<PlanActivity> {

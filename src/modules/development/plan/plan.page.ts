@@ -1,14 +1,14 @@
 // The view models for the page and the printout of an individual development plan.
 
 import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
-import {formerOfficialNames, loadOfficialPositionsOnDate, loadUnitDirectoryOnDate} from '#modules/personnel'
+import {loadFormerOfficialNames, loadOfficialPositionsOnDate, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {findOfficeHolderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader} from '#web'
 import {coursePath} from '../course/course.ts'
 import {developmentYearCrumbs, formatTrainingPeriod} from '../requested-year.ts'
 import {readDevelopmentTargets, sumDevelopmentHours} from '../year/year.store.ts'
-import {developmentYearPath, reportingDay} from '../year/year.ts'
+import {developmentYearPath, getFiscalYearReferenceDate} from '../year/year.ts'
 import {findPlanAgreementObstacle} from './plan.actions.ts'
 import {findAppraisalWithNeeds, listCoursesForPlan, listPlanActivities} from './plan.store.ts'
 import {
@@ -45,12 +45,12 @@ export const individualPlanCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Tran
  * plan's year.
  */
 async function loadPlanDetails(db: Reader, plan: IndividualPlan, today: Day) {
-  const day = reportingDay(plan.fiscalYear, plan.officialAgreedOn ?? today)
+  const day = getFiscalYearReferenceDate(plan.fiscalYear, plan.officialAgreedOn ?? today)
   const [all, [official]] = await Promise.all([
     listPlanActivities(db, plan.id),
     loadOfficialPositionsOnDate(db, [plan.officialId], day),
   ])
-  const [former] = (await formerOfficialNames(db, [plan.officialId], day)).values()
+  const [former] = (await loadFormerOfficialNames(db, [plan.officialId], day)).values()
   const agency = (await loadUnitDirectoryOnDate(db, day)).get(official?.agencyId ?? '')?.label ?? null
   return {all, name: former ?? official?.name ?? '', post: official?.post ?? null, agency}
 }
@@ -92,7 +92,7 @@ export async function planPage(db: Reader, plan: IndividualPlan, reader: PageRea
   const [courses, hours, measures, appraisal] = await Promise.all([
     listCoursesForPlan(db, plan, needs),
     sumDevelopmentHours(db, plan.fiscalYear, [plan.officialId]),
-    readDevelopmentTargets(db, reportingDay(plan.fiscalYear, today)),
+    readDevelopmentTargets(db, getFiscalYearReferenceDate(plan.fiscalYear, today)),
     plan.appraisalId ? findAppraisalWithNeeds(db, ability, 'id', plan.appraisalId, today) : null,
   ])
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, individualPlanSubject, plan)
@@ -158,7 +158,7 @@ export async function buildIndividualPlanDocument(deps: Deps, plan: IndividualPl
         db,
         'governor',
         plan.unitId,
-        plan.superiorAgreedOn ?? reportingDay(plan.fiscalYear, today),
+        plan.superiorAgreedOn ?? getFiscalYearReferenceDate(plan.fiscalYear, today),
       )
   const t = translator('th')
   const {all, ...official} = await loadPlanDetails(db, plan, today)

@@ -26,7 +26,7 @@ import {
 import {loadOfficialSummaries} from '../names.store.ts'
 import {developmentYearCrumbs, developmentYearTabs, requireDevelopmentYear} from '../requested-year.ts'
 import type {DevelopmentYearKey} from '../year/year.store.ts'
-import {developmentYearPath, developmentYearSubject, reportingDay} from '../year/year.ts'
+import {developmentYearPath, developmentYearSubject, getFiscalYearReferenceDate} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {buildIndividualPlanDocument, individualPlanBadge, individualPlanCrumbs, planPage} from './plan.page.ts'
 import {findIndividualPlan, listEarlierUnfinishedPlans, listIndividualPlans, listPlanActivities} from './plan.store.ts'
@@ -135,7 +135,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       return {
         // Parse every status, even one that this user is not offered. A user who may not mark an activity as done then
         // gets a message saying who may, instead of a generic validation error.
-        progress: field.parsedBy(
+        progress: field.withSchema(
           field.radios(offered, 'individualPlan.progress'),
           act.activityProgressFields.progress.schema,
         ),
@@ -223,7 +223,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
         ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}
         : {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
   }
-  const unitNames = await readUnitNames(deps.db, rows, reportingDay(fiscalYear, today))
+  const unitNames = await readUnitNames(deps.db, rows, getFiscalYearReferenceDate(fiscalYear, today))
   const items = rows.slice(0, perPage).map((row) => ({
     href: it.individualPlanPath(row.id),
     name: fullName(row),

@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import {type Ability, type Action, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
 import {selectCompetencyGaps, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
 import {leftService, provinceOfUnit} from '#modules/personnel'
-import {defineDeletingDisposable, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {defineDisposalByDeletion, extractRowTexts, wipeServiceData} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd} from '#thai'
 import {maxOpenItems} from '#web'
@@ -167,7 +167,7 @@ export const listActiveIndividualPlans = (db: Reader, fiscalYear: number) =>
  * Disposal of individual plans. Retention runs from the end of a plan's fiscal year, even if it is unfinished, and its
  * activities are deleted with it.
  */
-export const disposableIndividualPlans = defineDeletingDisposable('individualPlan', {
+export const disposableIndividualPlans = defineDisposalByDeletion('individualPlan', {
   subject: individualPlanSubject,
   endedOn: ({fiscalYear}) => fiscalYearEnd(fiscalYear),
   words: async ({id}, db) => [

@@ -15,7 +15,7 @@ import {
   type DevelopmentYearKey,
   loadDevelopmentFigures,
 } from './year.store.ts'
-import {reportingDay} from './year.ts'
+import {getFiscalYearReferenceDate} from './year.ts'
 
 /** Formats a percentage, truncated to two decimals, so that a value just below the target is not rounded up to it. */
 const formatTruncatedPercent = (part: number, whole: number): string =>
@@ -116,7 +116,7 @@ export const developmentReportLivePage: LivePage = async ({db, provinceId: unitI
         developed,
         reached,
         days: measures.days,
-        on: reportingDay(fiscalYear, on),
+        on: getFiscalYearReferenceDate(fiscalYear, on),
       }),
     },
     ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),

@@ -2,11 +2,11 @@ import {can, type Deps, type Translate, translator} from '#core'
 import {dutyPath, findDutyYear} from '#modules/duties'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {blocksModel, withRecordCoverage} from '#services/live-pages'
+import {buildReportBlocksModel, withUnrecordedPeriodNote} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {formatBaht} from '#thai'
 import {type Ctx, formGroup, loadEarlierWorkCard, pageHead, type Routes, show, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {listEarlierOpenCourses} from '../course/course.store.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
@@ -28,11 +28,11 @@ import {
   findDevelopmentYear,
   loadDevelopmentFigures,
 } from './year.store.ts'
-import {developmentPath, developmentYearPath, developmentYearSubject, reportingDay} from './year.ts'
+import {developmentPath, developmentYearPath, developmentYearSubject, getFiscalYearReferenceDate} from './year.ts'
 
 const documents = {
   plan: developmentPlanLivePage,
-  report: withRecordCoverage(developmentRecordSource, developmentReportLivePage),
+  report: withUnrecordedPeriodNote(developmentRecordSource, developmentReportLivePage),
 }
 /**
  * The maximum number of training needs to display. Needs are typed freely in appraisals, so there are many, and most
@@ -54,7 +54,9 @@ export function developmentYearRoutes(router: Routes, deps: Deps): void {
     },
     fields: developmentYearFields,
     check: ({approvedOn}) =>
-      approvedOn && approvedOn > deps.clock.today() ? [problemAt('approvedOn', 'individualPlan.problem.future')] : [],
+      approvedOn && approvedOn > deps.clock.today()
+        ? [buildFieldError('approvedOn', 'individualPlan.problem.future')]
+        : [],
     merges: true,
     values: async ({year, plan}) =>
       plan ?? {aims: (await findDevelopmentYear(deps.db, {...year, fiscalYear: year.fiscalYear - 1}))?.aims},
@@ -72,9 +74,9 @@ export function developmentYearRoutes(router: Routes, deps: Deps): void {
         title: t('duty.name', {kind: t(`live.development-${name}`), year: fiscalYear}),
         crumbs: [],
         back: developmentYearPath(fiscalYear),
-        office: await readSetting(deps.db, 'office.name', reportingDay(fiscalYear, on)),
+        office: await readSetting(deps.db, 'office.name', getFiscalYearReferenceDate(fiscalYear, on)),
         on: t('development.paper.on', {on}),
-        blocks: blocksModel(blocks ?? [{text: t('development.paper.nothing')}]),
+        blocks: buildReportBlocksModel(blocks ?? [{text: t('development.paper.nothing')}]),
       })
     })
 }

@@ -3,7 +3,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, cached, type Reader, subqueryHasId} from '#core'
 import {pluckIds, readJson, sumCounts} from '#lib'
-import type {Completion} from '#modules/duties'
+import type {AutoCompletionRule} from '#modules/duties'
 import {
   hasDestroyedRound,
   selectCompetencyGaps,
@@ -17,7 +17,7 @@ import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {findDevelopmentDocument, readDevelopmentApprovals} from '../document/document.store.ts'
 import {developmentPlanType} from '../document/document.ts'
 import {individualPlanSubject} from '../plan/plan.ts'
-import {reportingDay} from './year.ts'
+import {getFiscalYearReferenceDate} from './year.ts'
 
 export type DevelopmentYearKey = {unitId: string; fiscalYear: number}
 
@@ -54,7 +54,7 @@ export const findDevelopmentYear = (db: Reader, {unitId, fiscalYear}: Developmen
  * Returns the date on which the year's plan counts as complete: its first approval or, without one, the date from which
  * it had both aims and an uncancelled course.
  */
-export const findPlanCompletionDate: Completion['dayOf'] = async (db, year, earlier) => {
+export const findPlanCompletionDate: AutoCompletionRule['dayOf'] = async (db, year, earlier) => {
   const plan = await findDevelopmentYear(db, year)
   const course = await db
     .selectFrom('course')
@@ -80,7 +80,7 @@ export const countDevelopmentNeeds = (
   ability: Ability | null,
   {unitId, fiscalYear}: DevelopmentYearKey,
   today: Day,
-) => cachedNeeds(db, ability, unitId, fiscalYear, reportingDay(fiscalYear, today))
+) => cachedNeeds(db, ability, unitId, fiscalYear, getFiscalYearReferenceDate(fiscalYear, today))
 
 const cachedNeeds = cached(
   async (db: Reader, ability: Ability | null, unitId: string, fiscalYear: number, today: Day) => {
@@ -230,7 +230,7 @@ const cachedFigures = cached(async (db: Reader, unitId: string, fiscalYear: numb
   const [plan, courses, measures, {hours, people}, states, deleted] = await Promise.all([
     findDevelopmentYear(db, year),
     listCoursesWithCounts(db, year),
-    readDevelopmentTargets(db, reportingDay(fiscalYear, today)),
+    readDevelopmentTargets(db, getFiscalYearReferenceDate(fiscalYear, today)),
     staffHours(db, unitId, fiscalYear, end < today),
     db
       .selectFrom('individualPlan')

@@ -38,7 +38,7 @@ export const developmentYearPath = (fiscalYear: number, page = ''): string =>
  * Returns the date as of which staff lists, names and settings are read for a fiscal year: today, or the year's last
  * day if the year has ended.
  */
-export const reportingDay = (fiscalYear: number, today: Day): Day =>
+export const getFiscalYearReferenceDate = (fiscalYear: number, today: Day): Day =>
   fiscalYearEnd(fiscalYear) < today ? fiscalYearEnd(fiscalYear) : today
 
 export const developmentYears = entity('developmentYear', {

@@ -1,10 +1,10 @@
 // Disposal of ethics questions. A question is deleted together with its answer and the general advice published from
 // it.
-import {defineDeletingDisposable, wipeServiceData} from '#services/disposal'
+import {defineDisposalByDeletion, wipeServiceData} from '#services/disposal'
 import {fiscalYearOf} from '#thai'
 import {ethicsQuestionSubject} from '../ethics/ethics.ts'
 
-export const disposableEthicsQuestions = defineDeletingDisposable('ethicsQuestion', {
+export const disposableEthicsQuestions = defineDisposalByDeletion('ethicsQuestion', {
   subject: ethicsQuestionSubject,
   endedOn: ({answeredOn, withdrawnOn}) => answeredOn ?? withdrawnOn,
   // For a question, `recordedByName` is the person who asked it.

@@ -3,12 +3,12 @@
 import {type Ability, type Reader, type Tx, translator, type Writer} from '#core'
 import {pluckIds} from '#lib'
 import {deleteResultsOfRecords, dutyPeriodId} from '#modules/compliance'
-import {type Disposable, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, extractRowTexts, wipeServiceData} from '#services/disposal'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {duties, findDutyYear, listDutyEvidence, listDutyItems} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutyEvidenceSubject, dutyItemSubject, dutySubject} from '../duty.ts'
 import {yearlyDutyRuleSubjects} from '../office-year.ts'
-import {opennessFacts} from '../openness/year-facts.ts'
+import {loadOpennessComplianceFacts} from '../openness/year-facts.ts'
 import {pmqaRuleSubject} from '../pmqa/rule-subject.ts'
 
 /** The tables whose rows are deleted with a duty year. Each table precedes the tables that it references. */
@@ -60,7 +60,10 @@ async function isUsedAsEvidence(db: Reader, {unitId, kind, fiscalYear}: DutyTabl
  * year copies the actions, then removes those already finished. The audit events of the removed copies still contain
  * this year's data.
  */
-export async function listRemovedActionCopyIds(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<string[]> {
+export async function listRemovedPmqaActionCopyIds(
+  db: Reader,
+  {unitId, kind, fiscalYear}: DutyTable,
+): Promise<string[]> {
   const next = kind === 'pmqa' && (await findDutyYear(db, unitId, kind, fiscalYear + 1))
   if (!next) return []
   const opened = db
@@ -81,10 +84,10 @@ async function destroyDutyYear(tx: Tx, id: string): Promise<void> {
   const duty = await duties.locked(tx, id, null)
   // When a year of the openness (public disclosure) duty is destroyed, keep the summary values from
   // `loadOpennessComplianceFacts`. The compliance rules for the same year's ethics duty still read them.
-  const more = duty.kind === 'openness' ? await opennessFacts(db, duty.unitId, duty.fiscalYear) : {}
+  const more = duty.kind === 'openness' ? await loadOpennessComplianceFacts(db, duty.unitId, duty.fiscalYear) : {}
   await wipeServiceData(tx, {
     [dutySubject]: [id],
-    [dutyItemSubject]: [...pluckIds(await listDutyItems(db, id)), ...(await listRemovedActionCopyIds(db, duty))],
+    [dutyItemSubject]: [...pluckIds(await listDutyItems(db, id)), ...(await listRemovedPmqaActionCopyIds(db, duty))],
     [dutyEvidenceSubject]: pluckIds(await listDutyEvidence(db, 'dutyId', id)),
   })
   await deleteResultsOfRecords(tx, pmqaRuleSubject.subject.name, [id])
@@ -113,7 +116,7 @@ async function collectDutyTexts(db: Reader, id: string): Promise<string[]> {
   return [...rows, ...documents].flatMap(extractRowTexts)
 }
 
-export const disposableDutyYears: Disposable = {
+export const disposableDutyYears: DisposableRecordType = {
   subject: dutySubject,
   async ended(db, ability, until, id) {
     const closed = await selectUndestroyedDuties(db, ability)

@@ -7,7 +7,7 @@ import {signerWidget} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {type Ctx, field, formGroup, plainOptions, type Routes} from '#web'
 import {choice, thaiDate} from '#web/fields'
-import {conductMeasureAuthority, recordMeasureSignature} from './ethics.actions.ts'
+import {buildConductMeasureSigningPolicy, recordMeasureSignature} from './ethics.actions.ts'
 import {conductBreaches, loadOfficialNamesAndProvinces} from './ethics.store.ts'
 import {
   conductBreachesPath,
@@ -25,7 +25,7 @@ const breachFields = ({clock}: Deps) => ({
   what: field.textarea(4000),
   measure: field.radios(conductMeasures, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
   orderedBy: field.text(240),
-  orderedOn: field.parsedBy(
+  orderedOn: field.withSchema(
     field.actDay(),
     thaiDate().refine((day) => day <= clock.today(), 'ethics.dayAhead'),
   ),
@@ -79,7 +79,11 @@ export function conductBreachRoutes(router: Routes, deps: Deps): void {
       async widgets({of, name}, _, {state}) {
         const typing = {...deps, actor: state.caller.actor}
         return {
-          orderedBy: await signerWidget(typing, conductMeasureAuthority(typing, {...of, name}), state.body.orderedOn),
+          orderedBy: await signerWidget(
+            typing,
+            buildConductMeasureSigningPolicy(typing, {...of, name}),
+            state.body.orderedOn,
+          ),
         }
       },
       values: ({row}) => row ?? {},

@@ -3,7 +3,7 @@ import {giftPolicyDeclaredOn} from '#modules/integrity'
 import {bangkokDay} from '#thai'
 import {findDutyYear} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
-import type {Completion} from '../item/completion.ts'
+import type {AutoCompletionRule} from '../item/completion.ts'
 import {findEthicsYear, listEthicsActivities} from './ethics.store.ts'
 
 const findEthicsDutyId = async (db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) =>
@@ -11,7 +11,7 @@ const findEthicsDutyId = async (db: Reader, {unitId, fiscalYear}: {unitId: strin
 
 const watchedSubjects = [dutySubject]
 
-export const ethicsCompletions: Record<string, Completion> = {
+export const ethicsAutoCompletionRules: Record<string, AutoCompletionRule> = {
   'ethics-responsible': {
     hears: watchedSubjects,
     async dayOf(db, year, earlier) {

@@ -4,14 +4,14 @@ import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
   type ApprovalRouting,
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   findOpenDecision,
   type paperApprovalFields,
   submitForApproval,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {markFromPaper, type PaperAct} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
@@ -32,7 +32,7 @@ function assertNotBefore(doneOn: Day, day: Day | null | undefined): void {
 }
 
 /** Returns the message key that says why a draft cannot be proposed yet, or null if it can. */
-export async function findProposalObstacle(db: Reader, duty: DutyTable, kind: EthicsDocumentKind, today: Day) {
+export async function findEthicsSubmissionBlocker(db: Reader, duty: DutyTable, kind: EthicsDocumentKind, today: Day) {
   if (!(await findEthicsYear(db, duty.id))) return 'ethics.nameFirst'
   if (isTooEarly(duty, kind, today)) return 'ethics.problem.yearNotOver'
   if (kind === 'plan' && (await readPlannedActivities(db, duty.id)).length === 0) return 'ethics.problem.emptyPlan'
@@ -60,7 +60,7 @@ export async function proposeEthicsDocument(
   const {matter, act} = ethicsDocuments[kind]
   const duty = await lockEthicsYear(tx, dutyId)
   await assertEthicsDraft(tx.db, dutyId, kind)
-  const obstacle = await findProposalObstacle(tx.db, duty, kind, tx.today)
+  const obstacle = await findEthicsSubmissionBlocker(tx.db, duty, kind, tx.today)
   if (obstacle) throw conflict(obstacle)
   if (input.earlier) {
     if (isTooEarly(duty, kind, input.earlier.doneOn)) throw invalidField('doneOn', 'ethics.problem.yearNotOver')
@@ -96,7 +96,7 @@ export async function abandonEthicsAmendment(tx: Tx, dutyId: string, kind: Ethic
   await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: signed.id}, `${kind}-restored`)
 }
 
-export function defineEthicsPaperApproval(kind: EthicsDocumentKind): PaperAct {
+export function buildEthicsApprovalOnPaperHandler(kind: EthicsDocumentKind): OnPaperHandler {
   async function lockApproval(tx: Tx, entry: {id: string; subjectId: string}) {
     const duty = requireOpenDuty(await duties.locked(tx, entry.subjectId, null))
     const {state, requests, signed, approvals} = await readEthicsDocumentState(tx.db, duty.id, kind)
@@ -110,17 +110,17 @@ export function defineEthicsPaperApproval(kind: EthicsDocumentKind): PaperAct {
   return {
     label: ethicsDocuments[kind].label,
     subject: dutySubject,
-    power: createApprovalAuthority(ethicsDocuments[kind].matter),
+    power: createApprovalSigningPolicyLoader(ethicsDocuments[kind].matter),
     mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
     async correct(tx, entry, facts, deps) {
       const {duty, decisionId, previousDay} = await lockApproval(tx, entry)
       assertNotBefore(facts.doneOn, previousDay)
       if (isTooEarly(duty, kind, facts.doneOn)) throw invalidField('doneOn', 'ethics.problem.yearNotOver')
-      await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
+      await correctPriorPaperApproval(tx, deps, {...entry, decisionId}, facts)
     },
     async withdraw(tx, entry, reason, deps) {
       const {duty, decisionId} = await lockApproval(tx, entry)
-      await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
+      await withdrawPriorPaperApproval(tx, {...entry, decisionId}, reason)
       await setEthicsApproval(tx, duty.id, kind, null, reason)
       await restoreSignedEthicsEdition(tx, deps, duty.id, kind)
     },

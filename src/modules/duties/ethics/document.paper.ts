@@ -3,6 +3,7 @@ import {type Deps, type Reader, type Tx, translator} from '#core'
 import {notFound} from '#lib'
 import {
   type ApprovalKind,
+  appendAmendmentNumberToTitle,
   buildApprovalRequest,
   type DocumentBlock,
   findOfficeHolderName,
@@ -10,18 +11,17 @@ import {
   formatSignerNameLine,
   listDecisionSteps,
   loadOfficeNames,
-  markAmendment,
   parseDecisionContent,
-  parseFrozenNames,
+  parseNamesAtSubmission,
   toDocumentBlocks,
   toDocumentView,
 } from '#services/approvals'
 import {
   archiveIssuedDocument,
+  buildBodyFromStandardWording,
   type DocumentTemplate,
   type RequireAuthor,
   readSignatureLines,
-  shippedBody,
 } from '#services/documents'
 import type {LivePageBlock} from '#services/live-pages'
 import {fiscalYearStart} from '#thai'
@@ -92,7 +92,7 @@ const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
     const {unitId, fiscalYear} = await dutyById(db, id)
     const current = await readEthicsDocumentState(db, id, kind)
     const {state, request} = issuedOn && current.signed ? {state: 'approved', request: current.signed} : current
-    const amendment = request ? parseFrozenNames(request)?.amendment : String(current.approvals.length)
+    const amendment = request ? parseNamesAtSubmission(request)?.amendment : String(current.approvals.length)
     const body = request
       ? parseDecisionContent(request)
       : (await buildApprovalRequest(db, ethicsApprovals[kind], id))?.document
@@ -101,7 +101,12 @@ const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
       request && state === 'approved'
         ? (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
         : null
-    const head = {unitId, fiscalYear, title: markAmendment(ethicsDocuments[kind].title, amendment), back: dutyPath(id)}
+    const head = {
+      unitId,
+      fiscalYear,
+      title: appendAmendmentNumberToTitle(ethicsDocuments[kind].title, amendment),
+      back: dutyPath(id),
+    }
     const model = {
       ...(await buildDutySheet(deps, db, head, toPageBlocks(body.blocks))),
       document: toDocumentView(body),
@@ -166,7 +171,7 @@ function defineApproval(kind: EthicsDocumentKind): ApprovalKind {
       if (!year) return null
       const duty = await dutyById(db, id)
       const {unitId, fiscalYear} = duty
-      const body = shippedBody({
+      const body = buildBodyFromStandardWording({
         kind: matter,
         unitId,
         shipped: shippedWording[kind],
@@ -179,7 +184,7 @@ function defineApproval(kind: EthicsDocumentKind): ApprovalKind {
       return {
         unitId,
         unitName: year.responsible,
-        title: markAmendment(`${title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`, amendment),
+        title: appendAmendmentNumberToTitle(`${title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`, amendment),
         names: {amendment, ...(kind === 'plan' && {plan: serialiseEthicsPlan(await readPlannedActivities(db, id))})},
         amount: null,
         ...body,

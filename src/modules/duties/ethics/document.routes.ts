@@ -1,15 +1,15 @@
 // The print pages of the ethics plan and the yearly report, and the forms of their approval.
 import type {Deps, Translate} from '#core'
 import {buildProposalForm, listRequestDifferences, paperApprovalFields, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssuedDocument} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
+import {createSignerSuggestions} from '#services/from-paper'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
 import {dutyForms, dutyReasonFields} from '../forms.ts'
 import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
 import {
   abandonEthicsAmendment,
   amendEthicsDocument,
-  findProposalObstacle,
+  findEthicsSubmissionBlocker,
   proposeEthicsDocument,
 } from './document.actions.ts'
 import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
@@ -23,9 +23,9 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDoc
   const printPath = (id: string) => `${ethicsYearPath(id)}/${kind}`
   async function beforeSigning({duty, t}: DutyYearContext) {
     if (duty.closedOn || (await readEthicsDocumentState(deps.db, duty.id, kind)).state !== 'draft') return null
-    const obstacle = await findProposalObstacle(deps.db, duty, kind, deps.clock.today())
+    const obstacle = await findEthicsSubmissionBlocker(deps.db, duty, kind, deps.clock.today())
     if (obstacle) return {tone: 'attention', title: t(obstacle), text: null, items: []}
-    return draftCallout(t, requestDocumentName(matter), duty.id, `${printPath(duty.id)}?draft=yes`)
+    return buildDraftLinksNotice(t, requestDocumentName(matter), duty.id, `${printPath(duty.id)}?draft=yes`)
   }
   const step = (name: string) => ({
     path: `${printPath(':id')}/${name}`,
@@ -52,7 +52,7 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDoc
   form('from-paper', {
     ...step('from-paper'),
     fields: paperApprovalFields,
-    widgets: ({duty}, t, ctx) => offerSigners(deps, act)(duty, t, ctx),
+    widgets: ({duty}, t, ctx) => createSignerSuggestions(deps, act)(duty, t, ctx),
     run: (tx, {duty}, earlier) => proposeEthicsDocument(tx, deps, duty.id, kind, {route: null, note: null, earlier}),
   })
   form('amendment', {

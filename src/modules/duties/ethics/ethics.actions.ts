@@ -1,7 +1,7 @@
 import {assertUnchanged, can, type Deps, type ReasonOnlyInput, type RowOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {loadOfficialPositionsOnDate, officialPath} from '#modules/personnel'
-import {loadUnitHeadAuthority} from '#services/approvals'
+import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   buildRecordingContext,
@@ -159,7 +159,10 @@ type Official = {officialId: string; unitId: string; name: string}
  * Defines who may order a measure for a breach of conduct: a superior of the official, never the official. Measures are
  * ordered only on paper, so an HR user who is that superior may record their own order.
  */
-export const conductMeasureAuthority = (typing: RecordingContext, {unitId, ...official}: Official): SigningPolicy => ({
+export const buildConductMeasureSigningPolicy = (
+  typing: RecordingContext,
+  {unitId, ...official}: Official,
+): SigningPolicy => ({
   concerned: [official],
   allowsTypist: true,
   // Identify the signed order by the official's ID and not by the breach's ID. A new breach has no stable ID yet: it
@@ -168,7 +171,10 @@ export const conductMeasureAuthority = (typing: RecordingContext, {unitId, ...of
   async holders(day) {
     const [post] = await loadOfficialPositionsOnDate(typing.db, [official.officialId], day)
     return (
-      await loadUnitHeadAuthority(typing, post?.agencyId ?? unitId, measureOrderAct, ['governor', 'deputy-governor'])
+      await loadUnitHeadSigningPolicy(typing, post?.agencyId ?? unitId, measureOrderAct, [
+        'governor',
+        'deputy-governor',
+      ])
     ).holders(day)
   },
 })
@@ -183,7 +189,11 @@ export async function recordMeasureSignature(tx: Tx, deps: Deps, official: Offic
   const {id, measure, orderedBy, orderedOn} = order
   const on = {subjectId: id, unitId: official.unitId}
   const facts = [{label: 'misconduct.field.measure', value: {key: `misconduct.measure.${measure}`}}]
-  const options = {power: conductMeasureAuthority(buildRecordingContext(tx, deps), official), field: 'orderedBy', facts}
+  const options = {
+    power: buildConductMeasureSigningPolicy(buildRecordingContext(tx, deps), official),
+    field: 'orderedBy',
+    facts,
+  }
   await withdrawSignatures(tx, on)
   await noteSignature(tx, deps, measureOrderAct, on, {signer: orderedBy, doneOn: orderedOn, paperNumber: null}, options)
 }

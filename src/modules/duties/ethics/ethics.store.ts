@@ -10,7 +10,7 @@ import {
   withEvents,
 } from '#core'
 import {readJson} from '#lib'
-import {listEarliestDates, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 import {type Day, fullName} from '#thai'
 import {dutySubject, editorRolesByDutyKind} from '../duty.ts'
 import {
@@ -212,7 +212,7 @@ export async function loadOfficialNamesAndProvinces(db: Reader, ids: readonly st
  * activities without entering the breaches of the same period. Questions are not used, because staff submit them
  * without HR.
  */
-export const ethicsRecordSource: RecordSource = {
+export const ethicsRecordSource: RecordKeepingStartSource = {
   setting: 'records.ethics',
   async firstDays(db) {
     const [firstUse] = await listEarliestDates(db.selectFrom('ethicsYear'), 'recordedAt')

@@ -2,7 +2,7 @@
 
 import type {Reader, Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
-import {parseFrozenNames} from '#services/approvals'
+import {parseNamesAtSubmission} from '#services/approvals'
 import {formatDay} from '#thai'
 import {readEthicsDocumentState} from './document-state.ts'
 import {listEthicsActivities, readPlannedActivities} from './ethics.store.ts'
@@ -11,7 +11,7 @@ import {signedPlanSchema} from './signed-plan.schema.ts'
 type Planned = Awaited<ReturnType<typeof readPlannedActivities>>[number]
 type PlanRow = Pick<Planned, 'id' | 'kind' | 'title' | 'plannedOn' | 'target' | 'notHeldReason'>
 
-export const readPlanRows = frozenJsonReader<AcceptedBy<typeof signedPlanSchema, PlanRow[]>>(
+export const parseEthicsPlanSnapshot = frozenJsonReader<AcceptedBy<typeof signedPlanSchema, PlanRow[]>>(
   'signed plan',
   signedPlanSchema,
 )
@@ -25,7 +25,7 @@ export async function readSignedEthicsPlan(db: Reader, dutyId: string): Promise<
   const {signed} = await readEthicsDocumentState(db, dutyId, 'plan')
   if (!signed) return null
   const current = await readPlannedActivities(db, dutyId)
-  const rows = readPlanRows(parseFrozenNames(signed)?.plan ?? serialiseEthicsPlan(current))
+  const rows = parseEthicsPlanSnapshot(parseNamesAtSubmission(signed)?.plan ?? serialiseEthicsPlan(current))
   return rows.map((row) => ({...row, notHeldReason: (current.find(({id}) => id === row.id) ?? row).notHeldReason}))
 }
 

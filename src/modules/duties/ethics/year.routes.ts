@@ -40,7 +40,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   })
   /** Builds a field for a date that satisfies `fits` and is not in the future. */
   const pastDay = (fits: (day: Day) => boolean, error: string) =>
-    field.parsedBy(
+    field.withSchema(
       field.actDay(),
       thaiDate()
         .refine(fits, {error, abort: true})
@@ -50,7 +50,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     heldOn: pastDay((day) => fiscalYearOf(day) === duty.fiscalYear, 'ethics.otherYear'),
   })
   const plannedInYear = ({duty}: DutyYearContext) => ({
-    plannedOn: field.parsedBy(
+    plannedOn: field.withSchema(
       plannedEthicsActivityFields.plannedOn,
       thaiDate().refine((day) => fiscalYearOf(day) === duty.fiscalYear, 'ethics.otherYear'),
     ),

@@ -5,7 +5,7 @@ import {showIssuedDocument} from '#services/documents'
 import {collectLivePages} from '#services/live-pages'
 import {fiscalYearOf} from '#thai'
 import {buildTranslatedOptions, type Ctx, field, type Routes, withdrawalForm} from '#web'
-import {choice, problemAt, requiredText, thaiDate} from '#web/fields'
+import {buildFieldError, choice, requiredText, thaiDate} from '#web/fields'
 import {dutyById, dutyEvidenceById, dutyItems} from '../duty.store.ts'
 import {dutyEvidencePath, dutyItemPath} from '../duty.ts'
 import {dutyForms, dutyItemFormOptions, dutyReasonFields} from '../forms.ts'
@@ -20,7 +20,7 @@ export function dutyEvidenceRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'dutyItem')
   const today = () => ({onDay: deps.clock.today()})
   const title = field.text(240, {label: 'dutyItem.evidenceTitle'})
-  const onDay = field.parsedBy(
+  const onDay = field.withSchema(
     field.actDay(),
     thaiDate().refine((day) => day <= deps.clock.today(), 'dutyItem.dayAhead'),
   )
@@ -41,7 +41,7 @@ export function dutyEvidenceRoutes(router: Routes, deps: Deps): void {
     ...dutyItemFormOptions(deps, 'file', 'answer'),
     fields: {title, onDay, files: field.files({label: 'dutyItem.files', optional: false, accept})},
     values: today,
-    check: ({files}) => (files?.length ? [] : [problemAt('files', 'dutyItem.noFile')]),
+    check: ({files}) => (files?.length ? [] : [buildFieldError('files', 'dutyItem.noFile')]),
     run: (tx, {item}, {files, ...input}) =>
       addDutyEvidence(tx, deps, item.id, {form: 'file', ...input, uploads: files}),
   })
@@ -49,7 +49,7 @@ export function dutyEvidenceRoutes(router: Routes, deps: Deps): void {
     ...dutyItemFormOptions(deps, 'link', 'answer'),
     fields: {
       title,
-      url: field.parsedBy(field.text(2000), webUrlSchema()),
+      url: field.withSchema(field.text(2000), webUrlSchema()),
       onDay,
       files: field.files({label: 'dutyItem.picture', accept}),
     },

@@ -3,7 +3,7 @@
 import {type Deps, type Reader, translator} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
-import {blocksModel, collectLivePages, type LivePageBlock} from '#services/live-pages'
+import {buildReportBlocksModel, collectLivePages, type LivePageBlock} from '#services/live-pages'
 import {dutyById, dutyEvidenceById} from '../duty.store.ts'
 import {type DutyEvidenceTable, dutyItemPath} from '../duty.ts'
 import {readPublishedBlocks} from '../openness/disclosure.store.ts'
@@ -26,7 +26,7 @@ export async function buildDutySheet(
   blocks: readonly LivePageBlock[],
 ) {
   const {unit} = await loadOfficeNames(deps, db, unitId)
-  return {...head, crumbs: [], province: unit, on: deps.clock.today(), blocks: blocksModel(blocks)}
+  return {...head, crumbs: [], province: unit, on: deps.clock.today(), blocks: buildReportBlocksModel(blocks)}
 }
 
 export const dutyEvidenceTemplate: DocumentTemplate = {

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
  * A rule that marks a duty item as done automatically when another record exists. A checklist item refers to it by name
  * in `doneBy`.
  */
-export type Completion = {
+export type AutoCompletionRule = {
   /** The event subjects that trigger a recalculation of the completion date. */
   hears: readonly string[]
   /**
@@ -21,9 +21,9 @@ declare module '#core' {
      * The module's rules for marking checklist items as done automatically, keyed by the names that checklists use in
      * `doneBy`.
      */
-    completions?: Record<string, Completion>
+    completions?: Record<string, AutoCompletionRule>
   }
 }
 
-export const listDutyCompletions = (modules: readonly Module[]): [string, Completion][] =>
+export const listAutoCompletionRules = (modules: readonly Module[]): [string, AutoCompletionRule][] =>
   modules.flatMap(({completions}) => Object.entries(completions ?? {}))

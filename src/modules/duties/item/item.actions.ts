@@ -3,10 +3,10 @@ import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} fro
 import {assertOfficialStays} from '#modules/personnel'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
-import {duties, dutyItems, listDutyEvidence, listDutyItems, listItemsByCompletion} from '../duty.store.ts'
+import {duties, dutyItems, listAutoCompletableDutyItems, listDutyEvidence, listDutyItems} from '../duty.store.ts'
 import {type DutyItemTable, type DutyTable, dutySubject} from '../duty.ts'
 import {maxDutyItems} from '../list/list.ts'
-import {type Completion, listDutyCompletions} from './completion.ts'
+import {type AutoCompletionRule, listAutoCompletionRules} from './completion.ts'
 import {type DutyItemOwner, listPossibleItemOwners} from './owner.store.ts'
 
 /**
@@ -181,8 +181,8 @@ export async function reopenDutyItem(tx: Tx, id: string, version: number | null 
  * Marks checklist items as done, or reopens them, according to whether the record that completes each item
  * automatically exists. The status is stored on the item, so that pages need not query those records.
  */
-async function syncCompletions(tx: Tx, completions: Map<string, Completion>): Promise<void> {
-  for (const found of await listItemsByCompletion(tx.db, [...completions.keys()])) {
+async function syncCompletions(tx: Tx, completions: Map<string, AutoCompletionRule>): Promise<void> {
+  for (const found of await listAutoCompletableDutyItems(tx.db, [...completions.keys()])) {
     const {unitId, fiscalYear, recordOn} = found
     const day = (await completions.get(found.doneBy ?? '')?.dayOf(tx.db, {unitId, fiscalYear}, recordOn)) ?? null
     if (day === recordOn) continue
@@ -201,16 +201,16 @@ async function syncCompletions(tx: Tx, completions: Map<string, Completion>): Pr
 export const createCompletionListener =
   (deps: Deps) =>
   (tx: Tx, events: readonly RecordedEvent[]): Promise<void> => {
-    const isAffected = ({hears}: Completion) =>
+    const isAffected = ({hears}: AutoCompletionRule) =>
       events.some(({subject}) => subject === dutySubject || hears.includes(subject))
     return syncCompletions(
       tx,
-      new Map(listDutyCompletions(deps.modules).filter(([, completion]) => isAffected(completion))),
+      new Map(listAutoCompletionRules(deps.modules).filter(([, completion]) => isAffected(completion))),
     )
   }
 
 /** A job that applies automatic completions to the years that were already open before this feature existed. */
 export const backfillDutyCompletions: JobRunner = async (deps, {caller}) => {
-  await transact(deps, caller, (tx) => syncCompletions(tx, new Map(listDutyCompletions(deps.modules))))
+  await transact(deps, caller, (tx) => syncCompletions(tx, new Map(listAutoCompletionRules(deps.modules))))
   return {}
 }

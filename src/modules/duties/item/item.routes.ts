@@ -1,11 +1,11 @@
 import {assertUnchanged, can, type Deps, type Reader} from '#core'
 import {notFound, readJson} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
-import {historyModel, loadTimeline} from '#services/history'
+import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {collectLivePages} from '#services/live-pages'
 import {fiscalYearEnd, formatDay} from '#thai'
 import {type Ctx, callout, fact, field, type Routes, show} from '#web'
-import {optionalText, problemAt, requiredText} from '#web/fields'
+import {buildFieldError, optionalText, requiredText} from '#web/fields'
 import {dutyName, listDutyEvidence} from '../duty.store.ts'
 import {
   type DutyEvidenceTable,
@@ -16,11 +16,11 @@ import {
   dutyPath,
 } from '../duty.ts'
 import {
+  buildRequirementCheckboxes,
   dutyForms,
   dutyItemFormOptions,
   dutyReasonFields,
   listMetRequirementIndexes,
-  metRequirementsField,
   parseItemRequirements,
   validateDatesNotInFuture,
 } from '../forms.ts'
@@ -36,7 +36,7 @@ import {withChecklistContext} from '../list/list.routes.ts'
 import {isOnChecklist} from '../list/list.ts'
 import {buildChecklistWarning, withChecklistWarning} from '../list/warning.ts'
 import {findPublishingDeadline, listItaPhases} from '../openness/disclosure.ts'
-import {findGapItemCode} from '../pmqa/evaluation.ts'
+import {findImprovementTargetCode} from '../pmqa/evaluation.ts'
 import {
   buildDutySectionsModel,
   type DutyItemContext,
@@ -44,7 +44,7 @@ import {
   requireDutyItem,
   requireDutyYear,
 } from '../year/load.ts'
-import {listDutyCompletions} from './completion.ts'
+import {listAutoCompletionRules} from './completion.ts'
 import {addExtraDutyItem, answerDutyItem, changeDutyItem, reopenDutyItem, waiveDutyItem} from './item.actions.ts'
 import {type DutyItemOwner, dutyOwnerOptions, listPossibleItemOwners} from './owner.store.ts'
 import {loadDutyItemSummary} from './summary.store.ts'
@@ -59,7 +59,7 @@ const ownerField = (owners: DutyItemOwner[]) =>
 
 const itemFields = {
   title: field.text(240),
-  demands: field.parsedBy(
+  demands: field.withSchema(
     field.textarea(4000, {help: 'dutyItem.lines', optional: true}),
     optionalText(4000).transform((text) => [...new Set(text?.split('\n'))].filter(Boolean)),
   ),
@@ -88,7 +88,7 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
     check({code, ...input}, {context}) {
       if (code !== null) return validateChecklistEntry({...input, ...(code && {code})}, context)
       const isOfList = input.page || input.levels?.some(({points}) => points?.length)
-      return isOfList ? [problemAt('code', 'form.required')] : []
+      return isOfList ? [buildFieldError('code', 'form.required')] : []
     },
     run: (tx, {duty}, {code, levels, page, ...input}) =>
       code ? addChecklistItem(tx, deps, duty.id, {...input, code, levels, page}) : addExtraDutyItem(tx, duty.id, input),
@@ -99,8 +99,8 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
     ...dutyItemFormOptions(deps, 'edit', 'edit'),
     fields: {
       ...itemFields,
-      title: field.omissible(itemFields.title),
-      demands: field.omissible(itemFields.demands),
+      title: field.asRemovableField(itemFields.title),
+      demands: field.asRemovableField(itemFields.demands),
     },
     adapt: async (opened) => ({
       ...(await withOwners(opened)),
@@ -119,12 +119,12 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
       return opened
     },
     fields: {
-      met: metRequirementsField([]),
+      met: buildRequirementCheckboxes([]),
       answer: field.textarea(8000, {optional: true, rows: 6}),
       done: field.checkbox({label: 'dutyItem.done', help: 'dutyItem.doneHelp', optional: true}),
       doneOn: field.actDay({optional: true, help: 'dutyItem.doneOnHelp'}),
     },
-    adapt: ({item}) => ({met: metRequirementsField(parseItemRequirements(item))}),
+    adapt: ({item}) => ({met: buildRequirementCheckboxes(parseItemRequirements(item))}),
     widgets: ({item}) => ({
       met: parseItemRequirements(item).length > 0 ? {} : null,
       ...(item.recordOn && {done: null, doneOn: null}),
@@ -221,7 +221,7 @@ async function buildEvidenceModels(
  * Returns null if no module defines the rule named in the item's `doneBy`.
  */
 function recordNotice({item: {doneBy, recordOn, state}, deps, t}: DutyItemContext) {
-  if (!listDutyCompletions(deps.modules).some(([name]) => name === doneBy)) return null
+  if (!listAutoCompletionRules(deps.modules).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null
   const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
   return callout(recordOn ? 'good' : 'info', null, text)
@@ -242,7 +242,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     value ? [fact(t(`dutyItem.field.${name}`), value, {note})] : []
   const met = readJson(item.met)
   const shown = rows.filter(({withdrawnOn}) => !withdrawnOn)
-  const rewords = opened.may.keep && !findGapItemCode(item) && !(await isChecklistFrozen(deps.db, duty))
+  const rewords = opened.may.keep && !findImprovementTargetCode(item) && !(await isChecklistFrozen(deps.db, duty))
   show(ctx, deps, 'duties/item', {
     ...{id, code, state, answer, reason},
     version: item.version,
@@ -264,6 +264,6 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
       ...fieldFact('doneOn', item.doneOn && formatDay(item.doneOn, lang, 'long')),
       ...fieldFact('reason', reason),
     ],
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   })
 }

@@ -3,7 +3,7 @@ import {type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {leftService} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
-import {type Day, inThaiOrder} from '#thai'
+import {compareThaiText, type Day} from '#thai'
 import {provinceStaffRoles} from '../duty.store.ts'
 
 /**
@@ -34,7 +34,7 @@ export async function listPossibleItemOwners(db: Reader, provinceId: string, day
       ]),
     )
     .execute()
-  return rows.sort((one, other) => inThaiOrder(one.name, other.name))
+  return rows.sort((one, other) => compareThaiText(one.name, other.name))
 }
 
 export const dutyOwnerOptions = (owners: readonly DutyItemOwner[]) =>

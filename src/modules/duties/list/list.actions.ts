@@ -14,7 +14,7 @@ import {
   reopenedItemColumns,
   requireOpenDuty,
 } from '../item/item.actions.ts'
-import {findGapItemCode} from '../pmqa/evaluation.ts'
+import {findImprovementTargetCode} from '../pmqa/evaluation.ts'
 import {loadPmqaYear} from '../pmqa/pmqa.store.ts'
 import {hasReachedPmqaStage} from '../pmqa/pmqa.ts'
 import {buildChecklistItem, type ChecklistContext, type ChecklistEntry, loadChecklistContext} from './list.fields.ts'
@@ -49,8 +49,9 @@ async function freeCodes(tx: Tx, all: readonly DutyItemTable[], {added, kept}: C
   }
   // A PMQA improvement action refers to its item by code, so that reference is updated too.
   for (const action of all) {
-    const gap = next.get(findGapItemCode(action) ?? '')
-    if (gap && gap !== findGapItemCode(action)) await dutyItems.update(tx, action, {more: JSON.stringify({gap})})
+    const gap = next.get(findImprovementTargetCode(action) ?? '')
+    if (gap && gap !== findImprovementTargetCode(action))
+      await dutyItems.update(tx, action, {more: JSON.stringify({gap})})
   }
 }
 
@@ -132,7 +133,7 @@ export async function replaceChecklist(
 
 export const checklistWorkbookPath = (dutyId: string): string => `${dutyPath(dutyId)}/workbook`
 
-export async function checklistIntake(
+export async function buildChecklistImport(
   deps: Deps,
   {ability}: Caller,
   {id = ''}: ImportParameters,
@@ -196,7 +197,7 @@ export async function rewordChecklistItem(
 ) {
   const context = await beginChecklistEdit(tx, deps, dutyId)
   const item = await dutyItems.locked(tx, id, version)
-  if (findGapItemCode(item)) throw notFound()
+  if (findImprovementTargetCode(item)) throw notFound()
   await upsertChecklistItem(tx, context, {...entry, dueOn: item.dueOn}, item)
 }
 

@@ -4,7 +4,7 @@ import {type Problem, readJson} from '#lib'
 import {collectLivePages} from '#services/live-pages'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
-import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields'
+import {buildFieldError, optionalChoice, optionalText, requiredText} from '#web/fields'
 import {listDutyItems} from '../duty.store.ts'
 import type {DutyItemTable, DutyTable} from '../duty.ts'
 import {parsePmqaFormula} from '../pmqa/evaluation.ts'
@@ -50,7 +50,10 @@ export function checklistEntryFields(context?: ChecklistContext) {
   const {levels = [], pages = () => []} = context ?? {}
   const textarea = {kind: 'textarea', max: 20_000, help: 'dutyItem.lines'} as const
   return {
-    code: field.parsedBy(codeField, requiredText(20).transform(normaliseCode).refine(isCode, 'dutyList.problem.code')),
+    code: field.withSchema(
+      codeField,
+      requiredText(20).transform(normaliseCode).refine(isCode, 'dutyList.problem.code'),
+    ),
     title: field.text(240, {label: 'dutyItem.field.title'}),
     demands: field.custom(
       {...textarea, label: 'dutyItem.field.demands', optional: true},
@@ -80,7 +83,7 @@ export const noLivePageChoice = 'none'
  * Builds a field for choosing the live page of each ITA item whose title is new. An empty field accepts the suggested
  * page.
  */
-export function pageChoiceFields(list: readonly ChecklistItem[] = [], context?: ChecklistContext) {
+export function buildLivePageSelectFields(list: readonly ChecklistItem[] = [], context?: ChecklistContext) {
   const {items = [], pages = () => []} = context ?? {}
   const knownTitles = new Set(items.map(({title}) => normaliseItemTitle(title)))
   const retitled =
@@ -110,12 +113,12 @@ export function validateChecklistEntry(
   const all = levels.flatMap(({points = []}) => points)
   return [
     ...(code && !categories[Number.parseInt(code, 10) - 1]
-      ? [problemAt('code', 'dutyList.problem.category', {most: categories.length})]
+      ? [buildFieldError('code', 'dutyList.problem.category', {most: categories.length})]
       : []),
     ...levels.flatMap(({key, points}) => {
-      if (points?.length === 0) return problemAt(checkPointsFieldName(key), 'dutyList.problem.points')
+      if (points?.length === 0) return buildFieldError(checkPointsFieldName(key), 'dutyList.problem.points')
       const isRepeated = points?.some((point) => all.indexOf(point) !== all.lastIndexOf(point))
-      return isRepeated ? problemAt(checkPointsFieldName(key), 'dutyList.problem.samePoint') : []
+      return isRepeated ? buildFieldError(checkPointsFieldName(key), 'dutyList.problem.samePoint') : []
     }),
   ]
 }

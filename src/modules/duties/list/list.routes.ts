@@ -22,12 +22,12 @@ import {
   setChecklistSource,
 } from './list.actions.ts'
 import {
+  buildLivePageSelectFields,
   checklistEntryFields,
   checklistEntryValues,
   checkPointsFieldName,
   loadChecklistContext,
   noLivePageChoice,
-  pageChoiceFields,
   validateChecklistEntry,
 } from './list.fields.ts'
 import {describeChecklistChanges} from './list.page.ts'
@@ -106,8 +106,8 @@ export function checklistRoutes(router: Routes, deps: Deps): void {
     path: `${checklistWorkbookPath(':id')}/:table`,
     load: (ctx: Ctx) => loadUploadedChecklist(ctx, deps),
     requireOpen,
-    fields: {pages: pageChoiceFields(), source},
-    adapt: ({list, context}) => ({pages: pageChoiceFields(list, context)}),
+    fields: {pages: buildLivePageSelectFields(), source},
+    adapt: ({list, context}) => ({pages: buildLivePageSelectFields(list, context)}),
     suggest: (year) => ({
       ...sourceOf(year),
       ...Object.fromEntries(

@@ -1,7 +1,7 @@
 // Exports and imports a duty year's checklist as a workbook with one row per item.
 import {invalidField, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import type {Column, ParsedTable, TableForm, Vocabulary} from '#lib/tables'
+import type {Column, ImportTableDefinition, ParsedTable, Vocabulary} from '#lib/tables'
 import {readAllRowsOrReject} from '#services/imports'
 import {fiscalYearEnd} from '#thai'
 import {parseFields} from '#web'
@@ -15,7 +15,7 @@ import {
 } from './list.fields.ts'
 import {type ChecklistItem, isOnChecklist, matchChecklistEntries, maxDutyItems, normaliseItemTitle} from './list.ts'
 
-export function checklistTableForm({duty, levels, pages}: ChecklistContext): TableForm {
+export function checklistTableForm({duty, levels, pages}: ChecklistContext): ImportTableDefinition {
   const all = pages()
   const unknown = {problem: {key: 'form.choiceUnknown'}, hint: null, choices: () => all}
   const livePages: Vocabulary = {

@@ -213,11 +213,11 @@ export async function correctPublicationDate(
 ): Promise<void> {
   await lockDutyItem(tx, itemId, 'edit')
   const row = await disclosures.locked(tx, id, version, {itemId})
-  assertLinkDisclosure(row)
+  assertDisclosureIsExternalUrl(row)
   await disclosures.change(tx, row, {publishedOn}, 'changed', {reason})
 }
 
-export function assertLinkDisclosure({url}: {url: string | null}): void {
+export function assertDisclosureIsExternalUrl({url}: {url: string | null}): void {
   if (url === null) throw conflict('openness.problem.notLink')
 }
 

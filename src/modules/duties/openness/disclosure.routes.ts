@@ -4,15 +4,15 @@ import {notFound, orNotFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViews} from '#services/files'
 import {type Ctx, field, type Routes, show} from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {listDutyEvidence} from '../duty.store.ts'
 import {dutyEvidenceSubject} from '../duty.ts'
 import {webUrlSchema} from '../evidence/evidence.routes.ts'
 import {
+  buildRequirementCheckboxes,
   dutyForms,
   dutyReasonFields,
   listMetRequirementIndexes,
-  metRequirementsField,
   parseItemRequirements,
   removalFields,
   validateDatesNotInFuture,
@@ -21,7 +21,7 @@ import {
 import {buildChecklistWarning, withChecklistWarning} from '../list/warning.ts'
 import {type DutyItemContext, requireDutyItem} from '../year/load.ts'
 import {
-  assertLinkDisclosure,
+  assertDisclosureIsExternalUrl,
   correctPublicationDate,
   generateDisclosureContent,
   hasLinkScreenshot,
@@ -34,9 +34,9 @@ import {
   withdrawDisclosure,
 } from './disclosure.actions.ts'
 import {findDisclosure, listDisclosureScores} from './disclosure.store.ts'
-import {disclosurePath, listItemLivePages, readPublishedParts} from './disclosure.ts'
+import {disclosurePath, listItemLivePages, parseDisclosureSnapshot} from './disclosure.ts'
 import {yearMeasuresPath} from './measure/measure.ts'
-import {buildDisclosurePartsModel, describeMissingPart} from './parts.page.ts'
+import {buildDisclosurePartsModel, describeEmptyDisclosurePage} from './parts.page.ts'
 
 /** Returns the common options of an item's disclosure forms: path, loader, heading and success message. */
 const disclosureFormOptions = (deps: Deps, name: string, below = '') => ({
@@ -51,7 +51,7 @@ const disclosureFormOptions = (deps: Deps, name: string, below = '') => ({
 })
 
 /** Builds the requirement checkboxes that every publishing form includes. */
-const selfCheckFields = ({item}: DutyItemContext) => ({met: metRequirementsField(parseItemRequirements(item))})
+const selfCheckFields = ({item}: DutyItemContext) => ({met: buildRequirementCheckboxes(parseItemRequirements(item))})
 const selfCheckWidget = ({item}: DutyItemContext) => ({
   met: parseItemRequirements(item).length > 0 ? {help: 'openness.help.met'} : null,
 })
@@ -61,7 +61,7 @@ async function buildPreview({deps, item, duty, t}: DutyItemContext) {
   if (listItemLivePages(item).length === 0) throw notFound()
   const {parts, missing} = await generateDisclosureContent(deps, deps.db, item, duty.fiscalYear)
   const lacking = missing.map((part) => ({
-    text: describeMissingPart(deps, part, t),
+    text: describeEmptyDisclosurePage(deps, part, t),
     href: /^(anti-corruption|integrity-measures)/.test(part.page) ? yearMeasuresPath(part.fiscalYear) : null,
   }))
   if (parts.length === 0)
@@ -84,7 +84,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'dutyItem')
   form('pages', {
     ...disclosureFormOptions(deps, 'pages'),
-    fields: {met: metRequirementsField([]), seen: field.hidden(optionalText(20))},
+    fields: {met: buildRequirementCheckboxes([]), seen: field.hidden(optionalText(20))},
     adapt: selfCheckFields,
     widgets: selfCheckWidget,
     values: ({item}) => ({met: listMetRequirementIndexes(item)}),
@@ -96,10 +96,10 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
   form('link', {
     ...disclosureFormOptions(deps, 'link'),
     fields: {
-      url: field.parsedBy(field.text(2000, {help: 'openness.help.url'}), webUrlSchema()),
+      url: field.withSchema(field.text(2000, {help: 'openness.help.url'}), webUrlSchema()),
       publishedOn: field.actDay({label: 'dutyItem.field.publishedOn', help: 'dutyItem.doneOnHelp', optional: true}),
       files: field.files({label: 'dutyItem.picture', accept: buildAcceptAttribute()}),
-      met: metRequirementsField([]),
+      met: buildRequirementCheckboxes([]),
     },
     adapt: selfCheckFields,
     async widgets(opened) {
@@ -117,7 +117,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       ...validateDatesNotInFuture({publishedOn}, deps),
       ...(files?.length || (url && (await hasLinkScreenshot(deps.db, item.id, url)))
         ? []
-        : [problemAt('files', 'openness.problem.noPicture')]),
+        : [buildFieldError('files', 'openness.problem.noPicture')]),
     ],
     run: (tx, {item}, {files, ...input}, {version}) =>
       publishItemLink(tx, deps, item.id, {...input, version, uploads: files}),
@@ -127,7 +127,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     fields: {
       evidenceId: field.reference({label: 'openness.attached', optional: true}),
       files: field.files({label: 'dutyItem.files', accept: buildAcceptAttribute()}),
-      met: metRequirementsField([]),
+      met: buildRequirementCheckboxes([]),
     },
     adapt: selfCheckFields,
     async widgets(opened) {
@@ -144,7 +144,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     model: async ({duty, t}, {page}) => withChecklistWarning(await page(), duty, t),
     check: ({evidenceId, files}) =>
       Boolean(evidenceId) === Boolean(files?.length)
-        ? [problemAt('files', evidenceId ? 'openness.problem.eitherFile' : 'dutyItem.noFile')]
+        ? [buildFieldError('files', evidenceId ? 'openness.problem.eitherFile' : 'dutyItem.noFile')]
         : [],
     run: (tx, {item}, {files, ...input}, {version}) =>
       publishItemFiles(tx, deps, item.id, {...input, version, uploads: files}),
@@ -165,7 +165,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       const opened = await requireDutyItem(ctx, deps, 'edit', 'openness')
       return {...opened, row: orNotFound(await findDisclosure(deps.db, opened.item.id, String(ctx.params.edition)))}
     },
-    requireOpen: ({row}) => assertLinkDisclosure(row),
+    requireOpen: ({row}) => assertDisclosureIsExternalUrl(row),
     fields: {publishedOn: field.actDay(), ...dutyReasonFields()},
     values: ({row}) => ({publishedOn: row.publishedOn}),
     version: ({row}) => row.version,
@@ -203,7 +203,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       lead: `${edition} · ${t(`openness.state.${row.state}`)}`,
       url: row.url,
       files: filed ? await listFileViews(deps, dutyEvidenceSubject, filed.id, t) : [],
-      parts: buildDisclosurePartsModel(readPublishedParts(row.content)),
+      parts: buildDisclosurePartsModel(parseDisclosureSnapshot(row.content)),
     })
   })
 }

@@ -1,7 +1,7 @@
 import {type Reader, withEvents} from '#core'
 import {listDutyItems} from '../duty.store.ts'
 import {dutyItemSubject} from '../duty.ts'
-import {type DisclosurePart, readPublishedParts} from './disclosure.ts'
+import {type DisclosurePart, parseDisclosureSnapshot} from './disclosure.ts'
 
 const itemEventOptions = {subject: dutyItemSubject, of: 'itemId', event: 'duties.item'} as const
 
@@ -88,9 +88,9 @@ export async function readPublishedBlocks(db: Reader, provinceId: string, page: 
     .where('duty.fiscalYear', '>=', year)
     .orderBy('disclosure.id', 'desc')
     .execute()
-  const parts = editions.flatMap(({content}): DisclosurePart[] => readPublishedParts(content))
+  const parts = editions.flatMap(({content}): DisclosurePart[] => parseDisclosureSnapshot(content))
   return parts.find(({name, fiscalYear}) => name === page && fiscalYear === year)?.blocks
 }
 
-export const readPublicContents = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+export const readCurrentDisclosureContents = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('disclosure').select(['itemId', 'content']).where(by, '=', id).where('state', '=', 'standing').execute()

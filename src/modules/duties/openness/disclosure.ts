@@ -63,7 +63,7 @@ export type DisclosureScoreTable = ItemRowColumns & {
 
 export type DisclosurePart = {name: string; title: string; fiscalYear: number; blocks: LivePageBlock[]}
 
-export const readPublishedParts = frozenJsonReader<AcceptedBy<typeof publishedPartsSchema, DisclosurePart[]>>(
+export const parseDisclosureSnapshot = frozenJsonReader<AcceptedBy<typeof publishedPartsSchema, DisclosurePart[]>>(
   'published parts',
   publishedPartsSchema,
 )

@@ -2,8 +2,8 @@
 
 import {addRecordCoverageNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
 import type {DutyPageContext} from '../kind-hooks.ts'
-import {readPublicContents} from './disclosure.store.ts'
-import {readPublishedParts} from './disclosure.ts'
+import {readCurrentDisclosureContents} from './disclosure.store.ts'
+import {parseDisclosureSnapshot} from './disclosure.ts'
 
 /**
  * Recognises the 'no records for this period' note by its text. Earlier releases stored that note without the
@@ -22,14 +22,14 @@ function lacksFigures(blocks: LivePageBlock[]): boolean {
  * Returns the IDs of the items whose published main page shows only a note about missing records, or only suppressed
  * numbers.
  */
-export async function findEmptyEditions(
+export async function listItemIdsWithEmptyDisclosure(
   {deps, t}: DutyPageContext,
   by: 'itemId' | 'dutyId',
   id: string,
 ): Promise<string[]> {
   const itemIds: string[] = []
-  for (const {itemId, content} of await readPublicContents(deps.db, by, id)) {
-    const [part] = readPublishedParts(content)
+  for (const {itemId, content} of await readCurrentDisclosureContents(deps.db, by, id)) {
+    const [part] = parseDisclosureSnapshot(content)
     if (!part) continue
     const counts = collectLivePages(deps).get(part.name)?.counts
     const request = {db: deps.db, fiscalYear: part.fiscalYear, on: deps.clock.today(), t}

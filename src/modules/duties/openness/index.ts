@@ -1,7 +1,7 @@
 // Openness: what the office publishes for ITA, and its measures for integrity.
 
 import type {Module} from '#core'
-import {whoCan} from '#services/tasks'
+import {audienceWithPermission} from '#services/tasks'
 import {
   antiCorruptionPlanPage,
   antiCorruptionReportPage,
@@ -11,11 +11,11 @@ import {
 import {integrityMeasureEntity, itaResults, measureTasks} from './measure/measure.ts'
 import {hasPublicDisclosures} from './open.routes.ts'
 
-export {opennessFacts} from './year-facts.ts'
+export {loadOpennessComplianceFacts} from './year-facts.ts'
 
 export const openness = {
   records: {...integrityMeasureEntity.record, ...itaResults.record},
-  tasks: [{concerns: whoCan('edit', 'IntegrityMeasure'), read: measureTasks}],
+  tasks: [{concerns: audienceWithPermission('edit', 'IntegrityMeasure'), read: measureTasks}],
   portal: {
     under: 'open',
     label: 'openness.public.title',

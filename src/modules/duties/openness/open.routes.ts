@@ -10,7 +10,12 @@ import {readSetting} from '#services/settings'
 import {type Ctx, type DefinePages, listPortals, show, translatorFor} from '#web'
 import {dutyEvidenceSubject} from '../duty.ts'
 import {findDisclosure, listPublishedItems, listPublishedYears} from './disclosure.store.ts'
-import {type DisclosurePart, opennessPortalSegment, publicDisclosurePath, readPublishedParts} from './disclosure.ts'
+import {
+  type DisclosurePart,
+  opennessPortalSegment,
+  parseDisclosureSnapshot,
+  publicDisclosurePath,
+} from './disclosure.ts'
 import {buildDisclosurePartsModel} from './parts.page.ts'
 
 export const publicDisclosureRoutes: DefinePages = (router, deps) => {
@@ -119,6 +124,6 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
       size: formatFileSize(size),
       href: `${publicDisclosurePath(page.year ?? 0, item.code)}/${id}`,
     })),
-    parts: buildDisclosurePartsModel(await annotateUnrecordedPeriods(deps, readPublishedParts(row.content))),
+    parts: buildDisclosurePartsModel(await annotateUnrecordedPeriods(deps, parseDisclosureSnapshot(row.content))),
   })
 }

@@ -18,8 +18,8 @@ import {
   publicationPath,
   publicDisclosurePath,
 } from './disclosure.ts'
-import {findEmptyEditions} from './empty-editions.ts'
-import {itaResultFacts} from './measure/measure.page.ts'
+import {listItemIdsWithEmptyDisclosure} from './empty-editions.ts'
+import {buildItaScoreDetails} from './measure/measure.page.ts'
 import {findItaResult, formatItaScore, itaResultPath, yearMeasuresPath} from './measure/measure.ts'
 
 const card = (id: string, title: string, facts: object[]) => ({view: 'duties/openness/card', model: {id, title, facts}})
@@ -73,7 +73,7 @@ export const opennessHooks: DutyKindHooks = {
       findCustomItaCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isChecklistUnconfirmed(duty))
     if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
     const producible = may.keep && waiting.some(({item}) => item.page !== null)
-    const emptyIds = may.keep ? await findEmptyEditions(reading, 'dutyId', id) : []
+    const emptyIds = may.keep ? await listItemIdsWithEmptyDisclosure(reading, 'dutyId', id) : []
     const emptyItems = all
       .filter(({item}) => emptyIds.includes(item.id))
       .map(({item}) => ({text: `${item.code} ${item.title}`, href: dutyItemPath(item.id)}))
@@ -83,7 +83,7 @@ export const opennessHooks: DutyKindHooks = {
         card('published', t('openness.title'), published),
       ],
       aside: [
-        ...(result ? [card('result', t('measure.resultOf', {year}), itaResultFacts(result, t))] : []),
+        ...(result ? [card('result', t('measure.resultOf', {year}), buildItaScoreDetails(result, t))] : []),
         ...(windows.length > 0 ? [card('windows', t('openness.windows'), windows)] : []),
       ],
       ways: [
@@ -131,7 +131,7 @@ export const opennessHooks: DutyKindHooks = {
       optionalFact(t(`dutyItem.field.${name}`), score?.[name]?.toString() ?? null),
     )
     const withdraws = standing !== undefined && can(caller.ability, 'edit', dutyItemSubject, item)
-    const isEmpty = withdraws && (await findEmptyEditions(reading, 'itemId', item.id)).length > 0
+    const isEmpty = withdraws && (await listItemIdsWithEmptyDisclosure(reading, 'itemId', item.id)).length > 0
     return {
       leads: publishes && !standing,
       main: [

@@ -34,7 +34,7 @@ export const buildDisclosurePartsModel = (parts: readonly DisclosurePart[]) =>
   }))
 
 /** Names a page that has nothing to publish, and says what the office can do about it. */
-export function describeMissingPart(
+export function describeEmptyDisclosurePage(
   deps: Deps,
   {page, fiscalYear, reason}: MissingDisclosurePart,
   t: Translate,

@@ -17,7 +17,11 @@ export type OpennessFacts = {
  * Loads a year's disclosure facts, which are all null until the duty year is opened. Withdrawn items count as
  * unpublished. A destroyed year returns the facts saved at its destruction.
  */
-export async function opennessFacts(db: Reader, provinceId: string, fiscalYear: number): Promise<OpennessFacts> {
+export async function loadOpennessComplianceFacts(
+  db: Reader,
+  provinceId: string,
+  fiscalYear: number,
+): Promise<OpennessFacts> {
   const duty = await findDutyYear(db, provinceId, 'openness', fiscalYear)
   if (!duty) return {disclosureClosesOn: null, disclosureItemsUnpublished: null, giftReportPublishedOn: null}
   if (duty.destroyedOn) return readJson<OpennessFacts>(duty.more)

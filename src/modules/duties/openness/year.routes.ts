@@ -4,7 +4,7 @@ import {once, readJson} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, formatDay} from '#thai'
 import {type Ctx, field, formGroup, listPage, pageHead, type Routes} from '#web'
-import {choices, optionalText, problemAt} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, optionalText} from '#web/fields'
 import {duties, dutyItems, listDutyItems} from '../duty.store.ts'
 import {type DutyItemTable, dutyItemPath} from '../duty.ts'
 import {dutyForms, parseItemRequirements} from '../forms.ts'
@@ -25,14 +25,14 @@ import {
   publicationPath,
   publicDisclosurePath,
 } from './disclosure.ts'
-import {buildDisclosurePartsModel, describeMissingPart} from './parts.page.ts'
+import {buildDisclosurePartsModel, describeEmptyDisclosurePage} from './parts.page.ts'
 
 const itemLabel = ({code, title}: DutyItemTable) => `${code} ${title}`
 
 const itemsField = (codes: readonly string[]) =>
   field.custom(
     {kind: 'checkboxes', label: 'openness.ready'},
-    choices(codes).refine((chosen) => chosen.length > 0, 'openness.problem.none'),
+    multipleChoiceSchema(codes).refine((chosen) => chosen.length > 0, 'openness.problem.none'),
   )
 
 /**
@@ -106,7 +106,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
       const {ready, empty} = await previews()
       const items = empty.map(({item}) => ({text: itemLabel(item), href: disclosurePath(item.id, 'pages')}))
       const missingParts = ready.flatMap(({item, missing}) =>
-        missing.map((part) => ({text: `${item.code} ${describeMissingPart(deps, part, t)}`, href: null})),
+        missing.map((part) => ({text: `${item.code} ${describeEmptyDisclosurePage(deps, part, t)}`, href: null})),
       )
       return {
         ...(await page()),
@@ -143,10 +143,10 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
     check: ({windows = []}, {duty: {fiscalYear: year}}) =>
       windows.flatMap(({key, from, until}) => {
         if (from === undefined || until === undefined || (!from && !until)) return []
-        if (!from || !until) return problemAt(`${key}-${from ? 'until' : 'from'}`, 'form.required')
-        if (fiscalYearOf(from) < year) return problemAt(`${key}-from`, 'dutyList.problem.window', {year})
+        if (!from || !until) return buildFieldError(`${key}-${from ? 'until' : 'from'}`, 'form.required')
+        if (fiscalYearOf(from) < year) return buildFieldError(`${key}-from`, 'dutyList.problem.window', {year})
         const isWrong = until < from || fiscalYearOf(until) > year + 1
-        return isWrong ? problemAt(`${key}-until`, 'dutyList.problem.window', {year}) : []
+        return isWrong ? buildFieldError(`${key}-until`, 'dutyList.problem.window', {year}) : []
       }),
     run(tx, {duty}, {windows}, {version}) {
       const named = windows.flatMap(({key: name, from, until}) => (from && until ? {name, from, until} : []))

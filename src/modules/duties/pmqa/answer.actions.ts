@@ -11,7 +11,7 @@ import {addDutyEvidence} from '../evidence/evidence.actions.ts'
 import {generateLivePage} from '../evidence/live.ts'
 import {addExtraDutyItem, finishDutyItem, lockDutyItem, reopenDutyItem, waiveDutyItem} from '../item/item.actions.ts'
 import type {DutyKindHooks} from '../kind-hooks.ts'
-import {findGapItemCode, type PmqaCriterion, type PmqaYear} from './evaluation.ts'
+import {findImprovementTargetCode, type PmqaCriterion, type PmqaYear} from './evaluation.ts'
 import {loadPmqaYearById, loadPmqaYears, pmqaAnswers, pmqaAssessments} from './pmqa.store.ts'
 import {
   type CheckPointClaims,
@@ -176,5 +176,5 @@ export const copyPmqaYear: NonNullable<DutyKindHooks['copy']> = async (tx, years
   })
   await pmqaAnswers.addAll(tx, copies, 'pmqa-copied')
   for (const {from, to} of pairs)
-    if (findGapItemCode(from)) await carryOverAction(tx, deps, from, to, years.to.fiscalYear)
+    if (findImprovementTargetCode(from)) await carryOverAction(tx, deps, from, to, years.to.fiscalYear)
 }

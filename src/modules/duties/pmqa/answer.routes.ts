@@ -3,7 +3,7 @@ import {readJson} from '#lib'
 import {showDocument} from '#services/documents'
 import {fiscalYearStart} from '#thai'
 import {type Ctx, field, type Routes, type ShownForm} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {generateLivePage} from '../evidence/live.ts'
 import {dutyForms} from '../forms.ts'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
@@ -17,7 +17,7 @@ import {
   savePmqaAnswer,
   validatePmqaAnswerTexts,
 } from './answer.actions.ts'
-import {checkPointClaimRows, checkPointFieldName, pmqaAnswerFields} from './pmqa.fields.ts'
+import {buildCheckPointEvidenceFields, checkPointFieldName, pmqaAnswerFields} from './pmqa.fields.ts'
 import {listNextCheckPoints} from './pmqa.page.ts'
 import {buildPmqaItemDocument} from './pmqa.paper.ts'
 import {loadPmqaYear} from './pmqa.store.ts'
@@ -52,7 +52,7 @@ export function pmqaAnswerRoutes(router: Routes, deps: Deps): void {
   form('answer', {
     ...criterionFormOptions(deps, 'answer', 'answer'),
     fields: pmqaAnswerFields,
-    adapt: ({criterion, standing}) => ({claims: checkPointClaimRows(criterion.checks, standing.levels)}),
+    adapt: ({criterion, standing}) => ({claims: buildCheckPointEvidenceFields(criterion.checks, standing.levels)}),
     async widgets(record) {
       const widget = record.standing.computed && {options: await evidenceOptions(record)}
       return Object.fromEntries(record.criterion.checks.flat().map(({point}) => [checkPointFieldName(point), widget]))
@@ -93,7 +93,7 @@ export function pmqaAnswerRoutes(router: Routes, deps: Deps): void {
       ownerId: item.ownerId,
     }),
     check: ({dueOn}, {duty}) =>
-      dueOn && dueOn < fiscalYearStart(duty.fiscalYear) ? [problemAt('dueOn', 'pmqa.problem.beforeYear')] : [],
+      dueOn && dueOn < fiscalYearStart(duty.fiscalYear) ? [buildFieldError('dueOn', 'pmqa.problem.beforeYear')] : [],
     run: (tx, {item}, input) => planPmqaImprovement(tx, item.id, input),
   })
   router.get(pmqaItemPath(':id', 'print'), async (ctx) => {

@@ -6,14 +6,14 @@ import {reportYearlyResult} from '#modules/performance'
 import {
   type ApprovalResult,
   type ApprovalRouting,
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   type paperApprovalFields,
   resolveProposalDate,
   submitForApproval,
   withdrawRequest,
 } from '#services/approvals'
-import {markFromPaper, type PaperAct, withdrawPaperEntries} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler, withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
@@ -170,7 +170,12 @@ export async function recordPmqaSubmission(tx: Tx, dutyId: string, version: numb
  * Records, corrects or removes the self-assessment score that a user copied from the online system of the Office of the
  * Public Sector Development Commission (ก.พ.ร.). Documents that are already signed do not change.
  */
-export async function recordPmqaOwnScore(tx: Tx, dutyId: string, version: number | null, totals: EnteredTotals | null) {
+export async function recordPmqaSelfAssessedScore(
+  tx: Tx,
+  dutyId: string,
+  version: number | null,
+  totals: EnteredTotals | null,
+) {
   const {row} = await lockExistingAssessment(tx, dutyId, 'score', version)
   await pmqaAssessments.change(tx, row, {ownTotals: totals && JSON.stringify(totals)}, 'pmqa-scored')
 }
@@ -249,17 +254,17 @@ export async function reopenPmqaApproval(tx: Tx, dutyId: string): Promise<void> 
  * Handles a PMQA approval that was signed on paper and entered later. There is no `withdraw` handler, because users
  * withdraw the approval by amending the assessment.
  */
-export const pmqaApprovalPaperAct: PaperAct = {
+export const pmqaApprovalOnPaperHandler: OnPaperHandler = {
   label: 'pmqa.stage.approved',
   subject: dutySubject,
-  power: createApprovalAuthority(pmqaDocumentType),
+  power: createApprovalSigningPolicyLoader(pmqaDocumentType),
   mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
   async correct(tx, entry, facts, deps) {
     const row = await lockAssessment(tx, entry.subjectId)
     if (row.submittedOn && row.submittedOn < facts.doneOn)
       throw invalidField('doneOn', 'pmqa.problem.dayLate', {day: row.submittedOn})
     await pmqaAssessments.change(tx, row, {approvedOn: facts.doneOn}, 'pmqa-corrected')
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await correctPriorPaperApproval(tx, deps, entry, facts)
   },
 }
 

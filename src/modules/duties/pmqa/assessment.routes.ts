@@ -1,10 +1,10 @@
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
 import {paperApprovalFields, proposedOnField, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssuedDocument} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
+import {createSignerSuggestions} from '#services/from-paper'
 import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm} from '#web'
-import {choice, problemAt} from '#web/fields'
+import {buildFieldError, choice} from '#web/fields'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
 import {buildChecklistWarning} from '../list/warning.ts'
 import {requireDutyYear} from '../year/load.ts'
@@ -14,17 +14,17 @@ import {
   correctPmqaDates,
   type PmqaStep,
   recordPmqaAssessorResult,
-  recordPmqaOwnScore,
+  recordPmqaSelfAssessedScore,
   recordPmqaSubmission,
   reportPmqaScore,
   savePmqaProfile,
   submitPmqaReview,
 } from './assessment.actions.ts'
 import {
+  buildCategoryOwnerFields,
+  buildPmqaItemScoreFields,
   buildTotalsMismatchQuestions,
-  categoryOwnerRows,
   pmqaAssessorFields,
-  pmqaItemScoreRows,
   pmqaProfileFields,
   pmqaTotalsFields,
   pmqaTotalsFormValues,
@@ -108,9 +108,9 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
   })
   form('owners', {
     ...stepFormOptions('owners'),
-    fields: {owners: categoryOwnerRows([], [])},
+    fields: {owners: buildCategoryOwnerFields([], [])},
     adapt: async ({duty, marks}) => ({
-      owners: categoryOwnerRows(
+      owners: buildCategoryOwnerFields(
         marks.categories,
         dutyOwnerOptions(await listPossibleItemOwners(deps.db, duty.unitId, deps.clock.today())),
       ),
@@ -118,7 +118,7 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
     values: (year) =>
       Object.fromEntries(year.marks.categories.map((_, at) => [`category-${at + 1}`, findCategoryOwner(year, at + 1)])),
     check: ({owners}) =>
-      owners?.every(({ownerId}) => ownerId === null) ? [problemAt('category-1', 'form.choiceRequired')] : [],
+      owners?.every(({ownerId}) => ownerId === null) ? [buildFieldError('category-1', 'form.choiceRequired')] : [],
     run(tx, year, {owners}) {
       const changed = owners.flatMap(({key, ownerId}) =>
         ownerId && ownerId !== findCategoryOwner(year, Number(key)) ? [[Number(key), ownerId] as const] : [],
@@ -131,7 +131,7 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
     ...reviewStep,
     async page(year, t) {
       const {id, closedOn} = year.duty
-      const links = draftCallout(t, requestDocumentName(pmqaDocumentType), id, pmqaYearPath(id, 'print'))
+      const links = buildDraftLinksNotice(t, requestDocumentName(pmqaDocumentType), id, pmqaYearPath(id, 'print'))
       return {
         ...(await reviewStep.page(year, t)),
         callout: closedOn || hasReachedPmqaStage(year.stage, 'reviewed') ? null : links,
@@ -144,7 +144,7 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
   form('from-paper', {
     ...stepFormOptions('from-paper', ({own, t}) => ({score: scoreOrMissing(own, t)})),
     fields: paperApprovalFields,
-    widgets: ({duty}, t, ctx) => offerSigners(deps, 'pmqa-approved')(duty, t, ctx),
+    widgets: ({duty}, t, ctx) => createSignerSuggestions(deps, 'pmqa-approved')(duty, t, ctx),
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
     run: (tx, {duty}, paper, {version}) => submitPmqaReview(tx, deps, duty.id, version, {note: null}, paper),
     flash: 'dutyItem.said',
@@ -186,12 +186,12 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
     values: ({assessment}) => pmqaTotalsFormValues(assessment?.ownTotals),
     check: validatePmqaTotals,
     questions: (_, input) => buildTotalsMismatchQuestions(input),
-    run: (tx, {duty}, input, {version}) => recordPmqaOwnScore(tx, duty.id, version, toEnteredTotals(input)),
+    run: (tx, {duty}, input, {version}) => recordPmqaSelfAssessedScore(tx, duty.id, version, toEnteredTotals(input)),
   })
   form('assessor', {
     ...stepFormOptions('assessor'),
     fields: pmqaAssessorFields,
-    adapt: (year) => ({...pmqaTotalsFields(year), scores: pmqaItemScoreRows(year)}),
+    adapt: (year) => ({...pmqaTotalsFields(year), scores: buildPmqaItemScoreFields(year)}),
     check: validatePmqaTotals,
     questions: (_, input) => buildTotalsMismatchQuestions(input),
     values({assessment, marks}) {

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
 import type {DutyEvidenceTable, DutyItemTable, DutyTable} from '../duty.ts'
-import {frozenMarksSchema} from './frozen-marks.schema.ts'
+import {pmqaScoringSnapshotSchema} from './frozen-marks.schema.ts'
 import {type PmqaAnswerTable, type PmqaAssessmentTable, type PmqaStage, pmqaAnswerParts} from './pmqa.ts'
 import {
   type CheckPointCount,
@@ -58,9 +58,9 @@ export type PmqaScoringData = {
   ownTotals?: string | null
 }
 
-export const readFrozenMarks = frozenJsonReader<AcceptedBy<typeof frozenMarksSchema, PmqaScoringData>>(
+export const parsePmqaScoringSnapshot = frozenJsonReader<AcceptedBy<typeof pmqaScoringSnapshotSchema, PmqaScoringData>>(
   'frozen marks',
-  frozenMarksSchema,
+  pmqaScoringSnapshotSchema,
 )
 
 /**
@@ -87,7 +87,7 @@ export function calculatePmqaScores(
 }
 
 /** For an improvement action, returns the code of the item whose gap it addresses. Returns null for other items. */
-export const findGapItemCode = ({listed, more}: DutyItemTable): string | null =>
+export const findImprovementTargetCode = ({listed, more}: DutyItemTable): string | null =>
   listed ? null : (readJson<{gap?: string}>(more).gap ?? null)
 
 export type PmqaYearRows = {
@@ -163,8 +163,8 @@ export function evaluatePmqaYear(duty: DutyTable, rows: PmqaYearRows) {
   const items = criteria.map(({item: {code, title}, category, counts}) => ({code, title, category, counts}))
   const now = {categories, levels, items}
   const {assessment} = rows
-  const marks: PmqaScoringData = assessment?.marks ? readFrozenMarks(assessment.marks) : now
-  const plan = rows.items.filter(findGapItemCode)
+  const marks: PmqaScoringData = assessment?.marks ? parsePmqaScoringSnapshot(assessment.marks) : now
+  const plan = rows.items.filter(findImprovementTargetCode)
   const stored = assessment?.state ?? 'profile'
   const stage: PmqaStage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored
   const basis = findScoreBasis(duty, assessment?.marks ? marks : null)

@@ -11,7 +11,7 @@ const levelSchema = z.object({
 
 const countSchema = z.object({done: z.number(), all: z.number()})
 
-export const frozenMarksSchema = z.object({
+export const pmqaScoringSnapshotSchema = z.object({
   categories: z.array(z.string()),
   levels: z.array(levelSchema),
   items: z.array(z.object({code: z.string(), title: z.string(), category: z.number(), counts: z.array(countSchema)})),

@@ -5,7 +5,7 @@ import {z} from 'zod'
 import {type Message, sumCounts} from '#lib'
 import {optionalDecimal} from '#modules/performance'
 import {field, type Input, type Option} from '#web'
-import {optionalChoice, optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalChoice, optionalText} from '#web/fields'
 import type {PmqaCriterion, PmqaYear} from './evaluation.ts'
 import {type PmqaProfile, pmqaProfileParts} from './pmqa.ts'
 import {formatPmqaScore, maxPmqaScore} from './score.ts'
@@ -18,7 +18,7 @@ export const pmqaProfileFields = Object.fromEntries(
 const oneBasedKeys = (list: readonly unknown[]) => list.map((_, at) => String(at + 1))
 
 /** Builds an owner field for each category, keyed by the category's number. */
-export const categoryOwnerRows = (categories: readonly string[], options: readonly Option[]) =>
+export const buildCategoryOwnerFields = (categories: readonly string[], options: readonly Option[]) =>
   field.rows({
     keys: oneBasedKeys(categories),
     nameOf: (_, number) => `category-${number}`,
@@ -30,7 +30,7 @@ export const categoryOwnerRows = (categories: readonly string[], options: readon
   })
 
 /** Builds a score field for each item, in checklist order. */
-export const pmqaItemScoreRows = (year?: Pick<PmqaYear, 'marks' | 'computed'>) =>
+export const buildPmqaItemScoreFields = (year?: Pick<PmqaYear, 'marks' | 'computed'>) =>
   field.rows({
     keys: oneBasedKeys(year?.marks.items ?? []),
     nameOf: (_, number) => `score-${number}`,
@@ -72,7 +72,7 @@ export function pmqaTotalsFields(year?: Pick<PmqaYear, 'marks'>) {
 type TotalsInput = Input<ReturnType<typeof pmqaTotalsFields>>
 
 export const validatePmqaTotals = ({overall, categories}: Partial<TotalsInput>) =>
-  overall === null && categories?.some(({score}) => score !== null) ? [problemAt('overall', 'form.required')] : []
+  overall === null && categories?.some(({score}) => score !== null) ? [buildFieldError('overall', 'form.required')] : []
 
 /**
  * The accepted difference, in hundredths, between the overall score and the mean of the categories. Rounding to whole
@@ -107,7 +107,7 @@ export const pmqaAssessorFields = {
   assessedOn: field.actDay(),
   ...pmqaTotalsFields(),
   assessorNote: field.textarea(4000, {optional: true}),
-  scores: pmqaItemScoreRows(),
+  scores: buildPmqaItemScoreFields(),
 }
 
 const hashCheckPoint = (point: string): string => hash('sha256', point).slice(0, 8)
@@ -119,7 +119,7 @@ const hashCheckPoint = (point: string): string => hash('sha256', point).slice(0,
 export const checkPointFieldName = (point: string): string => `point-${hashCheckPoint(point)}`
 
 /** Builds an evidence field for each check point, in level order. The action, not the field, validates the choice. */
-export function checkPointClaimRows(checks: PmqaCriterion['checks'], levels: PmqaYear['levels']) {
+export function buildCheckPointEvidenceFields(checks: PmqaCriterion['checks'], levels: PmqaYear['levels']) {
   const points = checks.flatMap((level, at) => level.map(({point}) => ({point, level: levels[at]?.name ?? ''})))
   return field.rows({
     keys: points.map(({point}) => hashCheckPoint(point)),
@@ -139,7 +139,7 @@ export function checkPointClaimRows(checks: PmqaCriterion['checks'], levels: Pmq
 
 /** Builds the text field for one part of an answer. It may stay empty until the item is marked as done. */
 const answerPart = (name: string) =>
-  field.parsedBy(
+  field.withSchema(
     field.textarea(8000, {label: `pmqa.part.${name}`, help: `pmqa.help.${name}`, rows: 7}),
     optionalText(8000),
   )
@@ -148,7 +148,7 @@ export const pmqaAnswerFields = {
   approach: answerPart('approach'),
   deployment: answerPart('deployment'),
   outcome: answerPart('outcome'),
-  claims: checkPointClaimRows([], []),
+  claims: buildCheckPointEvidenceFields([], []),
   ties: field.checkboxes(pmqaProfileParts, 'duty.field', {optional: true}),
   done: field.checkbox({label: 'pmqa.done', optional: true}),
 }

@@ -4,7 +4,7 @@ import {can, type Deps, type Translate} from '#core'
 import {readJson} from '#lib'
 import {indicatorPath, listYearlyScoreIndicators} from '#modules/performance'
 import {decisionPath, findVisibleDecision, listRecordDecisions} from '#services/approvals'
-import {blocksModel} from '#services/live-pages'
+import {buildReportBlocksModel} from '#services/live-pages'
 import {formatDay} from '#thai'
 import {type DutyItemTable, dutyItemPath, dutyItemSubject, dutySubject} from '../duty.ts'
 import {listDutyItemSummaries} from '../item/summary.store.ts'
@@ -12,7 +12,7 @@ import {buildDutyItemRows} from '../item/summary.ts'
 import type {ActionLink, DutyItemSection, DutyKindHooks, DutyPageContext, DutySection} from '../kind-hooks.ts'
 import {copyPmqaYear} from './answer.actions.ts'
 import {isPmqaStepAllowed, type PmqaStep, pmqaTargetRange} from './assessment.actions.ts'
-import {findGapItemCode, type PmqaCriterion, type PmqaYear} from './evaluation.ts'
+import {findImprovementTargetCode, type PmqaCriterion, type PmqaYear} from './evaluation.ts'
 import {buildPmqaProfileBlocks, buildPmqaScoreTable} from './pmqa.paper.ts'
 import {loadPmqaYear, loadPmqaYearAndPrevious} from './pmqa.store.ts'
 import {hasReachedPmqaStage, pmqaAnswerParts, pmqaItemPath, pmqaStages, pmqaYearPath} from './pmqa.ts'
@@ -94,7 +94,7 @@ async function buildYearSection(reading: DutyPageContext): Promise<DutySection> 
   const step = (name: PmqaStep, next: boolean) => (may.keep && isPmqaStepAllowed(name, stage) ? [link(name, next)] : [])
   const {head, rows} = buildPmqaScoreTable(now, last, t)
   const indicator = official && toIndicatorScore(marks.levels, official.overall)
-  const closes = new Map(plan.map((item) => [item.id, findGapItemCode(item)]))
+  const closes = new Map(plan.map((item) => [item.id, findImprovementTargetCode(item)]))
   const worths = marks.levels.map(({name, worth}) => `${name} ${worth}`).join(', ')
   const formula = {label: t('dutyList.formula'), value: worths, href: null, note: t('dutyList.formulaNote')}
   const readsAgreement = can(caller.ability, 'edit', dutySubject, duty)
@@ -129,7 +129,7 @@ async function buildYearSection(reading: DutyPageContext): Promise<DutySection> 
         ? [{label: t('duty.field.assessorNote'), value: now.assessment.assessorNote, href: null, note: null}]
         : []),
     ],
-    profile: now.assessment ? blocksModel(buildPmqaProfileBlocks(now.assessment, t)) : null,
+    profile: now.assessment ? buildReportBlocksModel(buildPmqaProfileBlocks(now.assessment, t)) : null,
     isAssessed: assessedItems.size > 0,
     items: asked.map((each) => ({
       name: `${each.item.code} ${each.item.title}`,
@@ -194,7 +194,7 @@ async function buildItemSection(reading: DutyPageContext, row: DutyItemTable): P
       : undefined
   const ties = readJson(criterion.answer?.ties ?? '[]')
   const actions = now.plan.filter(
-    (each) => findGapItemCode(each) === row.code && can(caller.ability, 'read', dutyItemSubject, each),
+    (each) => findImprovementTargetCode(each) === row.code && can(caller.ability, 'read', dutyItemSubject, each),
   )
   const model = {
     score: scoreText(now.computed?.items.get(row.code)),

@@ -6,7 +6,8 @@ import {notFound, readJson} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
-  createNameFreezer,
+  appendAmendmentNumberToTitle,
+  createSubmittedNameLookup,
   documentCell,
   findOfficeHolderName,
   formatOfficePosition,
@@ -14,13 +15,12 @@ import {
   listDecisionSteps,
   listRecordDecisions,
   loadOfficeNames,
-  markAmendment,
   numericCell,
-  parseFrozenNames,
+  parseNamesAtSubmission,
   textBlock,
 } from '#services/approvals'
-import {type DocumentTemplate, readSignatureLines, shippedBody} from '#services/documents'
-import {blocksModel, type LivePage, type LivePageBlock} from '#services/live-pages'
+import {buildBodyFromStandardWording, type DocumentTemplate, readSignatureLines} from '#services/documents'
+import {buildReportBlocksModel, type LivePage, type LivePageBlock} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutyItemPath, dutyPath, dutySubject} from '../duty.ts'
 import {applyPmqaDecision, redatePmqaReview, reopenPmqaApproval, submitPmqaReview} from './assessment.actions.ts'
@@ -177,7 +177,7 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
   const names = await loadOfficeNames(deps, db, unitId)
   const province = names.unit
   const [request] = hasReachedPmqaStage(now.stage, 'reviewed') ? await listRecordDecisions(db, dutySubject, id) : []
-  const frozen = request && parseFrozenNames(request)
+  const frozen = request && parseNamesAtSubmission(request)
   const signed = request && (await findApprovingStep(db, request.id))
   const signature: string[] = signed?.signature
     ? readSignatureLines(signed.signature)
@@ -186,14 +186,14 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
         formatOfficePosition('governor', names),
       ]
   const model = {
-    title: markAmendment(reportTitle(now), request ? frozen?.amendment : await countApprovals(db, id)),
+    title: appendAmendmentNumberToTitle(reportTitle(now), request ? frozen?.amendment : await countApprovals(db, id)),
     crumbs: [],
     back: dutyPath(id),
     front: {
       province,
       signature,
       signedOn: signed?.signedOn ?? null,
-      blocks: blocksModel([...reviewedScoreBlocks(now), ...buildPmqaProfileBlocks(now.assessment, thai)]),
+      blocks: buildReportBlocksModel([...reviewedScoreBlocks(now), ...buildPmqaProfileBlocks(now.assessment, thai)]),
     },
     items: now.asked.map((criterion) => itemSheet(now, criterion, frozen?.[criterion.item.id])),
   }
@@ -270,7 +270,7 @@ export const pmqaApproval: ApprovalKind = {
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)
     const [now, last] = await loadPmqaYearAndPrevious(db, unitId, fiscalYear)
-    const {say, usedNames} = createNameFreezer(frozen)
+    const {say, usedNames} = createSubmittedNameLookup(frozen)
     if (!now) return null
     // Evidence can still change after approval, so the evidence titles in the document are frozen with the request.
     for (const criterion of now.asked) say(criterion.item.id, evidenceLine(criterion))
@@ -279,18 +279,24 @@ export const pmqaApproval: ApprovalKind = {
     const lacks =
       now.incomplete.length > 0 ? [textBlock(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
     const unitName = say(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
-    const title = markAmendment(reportTitle(now), say('amendment', frozen ? '0' : await countApprovals(db, id)))
+    const title = appendAmendmentNumberToTitle(
+      reportTitle(now),
+      say('amendment', frozen ? '0' : await countApprovals(db, id)),
+    )
     const request = {unitId, unitName, title, amount: null, names: usedNames}
     if (!now.own) {
       const facts = {required: {ข้อที่ยังไม่ครบถ้วน: lacks}, optional: {ปีงบประมาณ: String(fiscalYear)}}
-      return {...request, ...shippedBody({kind: 'pmqa-without-score', unitId, shipped: requestWithoutScore, ...facts})}
+      return {
+        ...request,
+        ...buildBodyFromStandardWording({kind: 'pmqa-without-score', unitId, shipped: requestWithoutScore, ...facts}),
+      }
     }
     const {overall} = now.own
     const band = bandName(now, overall, thai)
     // Older approval requests printed the PMQA level's name in English. They keep the English name, so that their text
     // still matches what was submitted. New requests use Thai.
     const isInThai = say('bandLanguage', frozen ? 'en' : 'th') === 'th'
-    const body = shippedBody({
+    const body = buildBodyFromStandardWording({
       kind: pmqaDocumentType,
       unitId,
       shipped: isInThai ? shippedRequest : shippedRequest.replace('{ระดับ}', ' {ระดับ}'),

@@ -1,7 +1,7 @@
 import {type Reader, type RecordBatch, readBatch, translator, withEvents} from '#core'
 import {readJson} from '#lib'
 import {leftService} from '#modules/personnel'
-import {inThaiOrder} from '#thai'
+import {compareThaiText} from '#thai'
 import {dutyById, findDutyYear} from '../duty.store.ts'
 import {type DutyTable, dutyItemSubject, dutySubject} from '../duty.ts'
 import {evaluatePmqaYear, type PmqaYear} from './evaluation.ts'
@@ -89,7 +89,7 @@ export async function loadPmqaYearAndPrevious(db: Reader, unitId: string, fiscal
   return years.map((year) => all.find(({duty}) => duty === year))
 }
 
-export function pmqaYearsToEvaluate(db: Reader, which: RecordBatch) {
+export function loadPmqaYearsForRuleCheck(db: Reader, which: RecordBatch) {
   const rows = db.selectFrom('duty').selectAll().where('kind', '=', 'pmqa').where('destroyedOn', 'is', null)
   return readBatch(rows, 'id', which)
 }
@@ -116,5 +116,5 @@ export async function countStaffByLevel(db: Reader, provinceId: string): Promise
       level: `${row.positionType ?? ''} ${row.positionLevel ?? ''}`.trim(),
       count: Number(row.count),
     }))
-    .sort((one, other) => inThaiOrder(one.kind, other.kind) || inThaiOrder(one.level, other.level))
+    .sort((one, other) => compareThaiText(one.kind, other.kind) || compareThaiText(one.level, other.level))
 }

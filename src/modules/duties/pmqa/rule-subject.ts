@@ -3,8 +3,8 @@ import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
 import {dutyItemSubject, dutySubject} from '../duty.ts'
-import {pmqaAssessmentResolvingForm} from '../resolving-forms.ts'
-import {listPmqaDutyIdsByItems, loadPmqaYears, pmqaYearsToEvaluate} from './pmqa.store.ts'
+import {findFormToFixPmqaAssessmentBreach} from '../resolving-forms.ts'
+import {listPmqaDutyIdsByItems, loadPmqaYears, loadPmqaYearsForRuleCheck} from './pmqa.store.ts'
 
 /**
  * The compliance rule subject for PMQA self-assessments. It always uses the current answers, even when checking another
@@ -33,7 +33,7 @@ export const pmqaRuleSubject: RuleSubject = {
   record: dutySubject,
   keeper: 'hr-head',
   async facts({db}, which) {
-    const all = await loadPmqaYears(db, await pmqaYearsToEvaluate(db, which))
+    const all = await loadPmqaYears(db, await loadPmqaYearsForRuleCheck(db, which))
     return all.map(({duty, assessment, incomplete, pastGate, supported, assessed, official}) => ({
       id: duty.id,
       unitId: duty.unitId,
@@ -53,7 +53,7 @@ export const pmqaRuleSubject: RuleSubject = {
       },
     }))
   },
-  mend: pmqaAssessmentResolvingForm,
+  mend: findFormToFixPmqaAssessmentBreach,
   mayMend: (ability, record) => can(ability, 'edit', dutySubject, {...record, kind: 'pmqa'}),
   touchedBy: {
     hears: [dutyItemSubject],

@@ -5,7 +5,7 @@ import {listRecordDecisions} from '#services/approvals'
 import {assertRecordUnused} from '#services/disposal'
 import {archiveIssuedDocument} from '#services/documents'
 import {addYears, fiscalYearStart} from '#thai'
-import {deletePrefilledDutyRows, hasRecordedDutyWork, listRemovedActionCopyIds} from '../disposal/years.store.ts'
+import {deletePrefilledDutyRows, hasRecordedDutyWork, listRemovedPmqaActionCopyIds} from '../disposal/years.store.ts'
 import {
   duties,
   dutyById,
@@ -167,7 +167,7 @@ export const dutyWithdrawal = duties.withdrawal({
     const {id} = requireOpenDuty(duty)
     if ((await hasRecordedDutyWork(tx.db, id)) || (await listRecordDecisions(tx.db, dutySubject, id)).length > 0)
       throw conflict('duty.hasWork')
-    const copies = await listRemovedActionCopyIds(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
+    const copies = await listRemovedPmqaActionCopyIds(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
     const itemIds = [...pluckIds(await listDutyItems(tx.db, id)), ...copies]
     await assertRecordUnused(tx, 'duty', {[dutySubject]: [id], [dutyItemSubject]: itemIds}, 'duty.hasWork')
     await deletePrefilledDutyRows(tx.db, id)

@@ -3,7 +3,7 @@ import {can, type Deps, type Translate} from '#core'
 import {type Message, notFound, Refusal} from '#lib'
 import {showDestroyedRecord} from '#services/disposal'
 import {showIssuedDocument} from '#services/documents'
-import {historyModel, loadTimeline} from '#services/history'
+import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -265,6 +265,6 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
       fact(t('duty.field.listSource'), duty.listSource),
       fact(t('duty.field.listCertainty'), t(`duty.listCertainty.${duty.listCertainty}`)),
     ],
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   })
 }

@@ -9,7 +9,7 @@ import {findLastStep, listCurrentSteps} from '../docket/state.ts'
 import {
   findLastBindingRuling,
   findPenaltyInForce,
-  findPenaltyService,
+  findPenaltyServedStep,
   findPendingAppeal,
   findStepRequiredByRuling,
   isCaseTerminated,
@@ -18,7 +18,7 @@ import {
 import {loadPenaltyParameters} from '../penalty/numbers.ts'
 import {listRulingPenaltyChoices} from '../penalty/report.ts'
 import * as ask from '../step/ask.ts'
-import {type DocketSnapshot, defineStepKind, possibleStepIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 
 const appealStepDefaults = {area: 'appeal', about: 'accused', by: 'edit', files: 'optional', own: ['onDay']} as const
 
@@ -51,12 +51,12 @@ export const appealedStep = defineStepKind({
   ...appealStepDefaults,
   kind: 'appealed',
   recounted: true,
-  when: (now) => possibleStepIf(isContestable(now) && !findPendingAppeal(now) && !wasAppealed(now)),
+  when: (now) => markStepAsOptionalIf(isContestable(now) && !findPendingAppeal(now) && !wasAppealed(now)),
   earliest: (now) => findPenaltyInForce(now)?.onDay,
   letter: 'optional',
   words: 'optional',
   async details(at, {onDay}) {
-    const knownOn = findPenaltyService(at)?.details.knownOn
+    const knownOn = findPenaltyServedStep(at)?.details.knownOn
     if (!knownOn) return {}
     const {appeal: days} = await loadPenaltyParameters(at, knownOn)
     return checkFilingTimeliness(firstWorkingDay(addDays(knownOn, days), await holidayCalendar(at.db)), onDay)
@@ -67,7 +67,7 @@ export const appealedStep = defineStepKind({
 export const appealExtendedStep = defineStepKind({
   ...appealStepDefaults,
   kind: 'appeal-extended',
-  when: (now) => possibleStepIf(findPendingAppeal(now)),
+  when: (now) => markStepAsOptionalIf(findPendingAppeal(now)),
   earliest: (now) => findPendingAppeal(now)?.onDay,
   letter: 'optional',
   words: 'optional',

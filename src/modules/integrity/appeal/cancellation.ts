@@ -2,14 +2,14 @@
 // proceedings restart.
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
-import {listStepsEver} from '../docket/state.ts'
+import {listStepsAcrossRestarts} from '../docket/state.ts'
 import {findLastBindingRuling, findPenaltyInForce, findStepRequiredByRuling} from '../penalty/case-status.ts'
 import * as filing from '../penalty/filing.ts'
 import {formatPayRestoration} from '../penalty/penalty.paper.ts'
 import {findPenaltyDeadlineAfterLeaving} from '../penalty/penalty.ts'
 import * as say from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
-import {defineStepKind, nextStepIf} from '../step/step.ts'
+import {defineStepKind, markStepAsNextIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const appealStepDefaults = {area: 'appeal', about: 'accused', by: 'edit', words: 'optional'} as const
@@ -19,19 +19,24 @@ export const penaltyCancelledStep = defineStepKind({
   kind: 'penalty-cancelled',
   signed: true,
   handed: true,
-  when: (now) => nextStepIf(findStepRequiredByRuling(now) === 'penalty-cancelled'),
-  asks: filing.returnAsks,
+  when: (now) => markStepAsNextIf(findStepRequiredByRuling(now) === 'penalty-cancelled'),
+  asks: filing.buildReinstatementQuestions,
   details: async (at, input) => ({
     penaltyStepId: findPenaltyInForce(at)?.id ?? '',
     orderId: null,
-    effect: await filing.releaseOf(at, input),
+    effect: await filing.buildSanctionEndEffect(at, input),
   }),
   problems: (at, {details: {effect}, onDay}) =>
-    filing.problemsOfEffect(at, onDay, {kind: 'annul-penalty', effect}, filing.afterwards(at)),
+    filing.validateDisciplinaryOrderEffect(
+      at,
+      onDay,
+      {kind: 'annul-penalty', effect},
+      filing.getStatusAfterSuspensionOrDismissal(at),
+    ),
   paper(at, {details: {effect}, words: text}) {
     const old = findPenaltyInForce(at)
     const ruling = findLastBindingRuling(at)
-    const order = `คำสั่งลงโทษ${old && `${say.penaltyName(old.details.penalty)} ${filing.citedAs(old)}`}`
+    const order = `คำสั่งลงโทษ${old && `${say.penaltyName(old.details.penalty)} ${filing.formatDocketDocumentCitation(old)}`}`
     const grounds = ruling ? [say.formatRulingCitation(at, ruling)] : []
     return {
       form: 'order',
@@ -50,26 +55,34 @@ export const penaltyCancelledStep = defineStepKind({
           การดำเนินการใหม่: ruling?.anew ? 'และให้ดำเนินการใหม่ให้ถูกต้อง' : '',
           เหตุผล: say.buildParagraphBlocks(text),
           ข้อสั่งการ: `ยกเลิก${order}`,
-          การกลับเข้ารับราชการ: filing.returnText(at, effect) ?? '',
+          การกลับเข้ารับราชการ: filing.formatReturnToWorkSentence(at, effect) ?? '',
           ผลต่อเงินเดือน: formatPayRestoration(at, false) ?? '',
         },
         optional: {คำสั่งเดิม: order},
       }),
     }
   },
-  revert: filing.revert,
+  revert: filing.revertRegisteredOrder,
   async done(tx, at, step) {
     const {effect, penaltyStepId} = step.details
-    const cancels = listStepsEver(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null
+    const cancels =
+      listStepsAcrossRestarts(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null
     const payload = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${civilServiceAct}`}
-    return {orderId: await filing.enter(tx, at, step, {kind: 'annul-penalty', effect, cancels, ...payload})}
+    return {
+      orderId: await filing.registerDisciplinaryOrder(tx, at, step, {
+        kind: 'annul-penalty',
+        effect,
+        cancels,
+        ...payload,
+      }),
+    }
   },
 })
 
 export const restartProceedingsStep = defineStepKind({
   ...appealStepDefaults,
   kind: 'anew',
-  when: (now) => nextStepIf(findStepRequiredByRuling(now) === 'anew'),
+  when: (now) => markStepAsNextIf(findStepRequiredByRuling(now) === 'anew'),
   earliest: (now) => findLastBindingRuling(now)?.step.onDay,
   asks: (at) => ({
     as: ask.singleChoice(

@@ -2,15 +2,15 @@
 
 import {listExpectedDepartures, loadOfficialPositionsOnDate} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {alertUnsignedEnding} from '../docket/oversight.ts'
+import {alertCaseEndedWithoutSignature} from '../docket/oversight.ts'
 import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {formatDisciplinaryAuthority} from '../power/commander.ts'
-import {buildPostQuestions, pickPostDetails, postFromInput, syncAccusedPost} from '../power/post.ts'
+import {buildPostQuestions, parseAccusedPositionInput, pickPostDetails, syncAccusedPost} from '../power/post.ts'
 import {findDisciplinaryAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {formatNameWithPost, thai} from '../step/paper.ts'
-import {type DocketSnapshot, type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {findAccusedLeavingDate} from './basis.ts'
 
 export function isCaseAwaitingOutcome(now: Omit<DocketSnapshot, 'today'>): boolean {
@@ -53,14 +53,14 @@ export const isDifferentPosition = (one: PositionColumns, other: PositionColumns
 export const accusedMovedStep = defineStepKind({
   ...statusStepDefaults,
   kind: 'accused-moved',
-  when: (now) => possibleStepIf(isCaseAwaitingOutcome(now) && findAccusedLeavingDate(now) === null),
+  when: (now) => markStepAsOptionalIf(isCaseAwaitingOutcome(now) && findAccusedLeavingDate(now) === null),
   asks: async (at) => ({
     ...buildPostQuestions((await loadPositionChange(at)).now),
     commander: ask.optionalText(240, {help: 'branch.accused-moved.commanderHelp'}),
   }),
   async details(at, input, refuse) {
     const {before, now} = await loadPositionChange(at)
-    const post = postFromInput(input, [now, before], refuse)
+    const post = parseAccusedPositionInput(input, [now, before], refuse)
     const stillOurs = findDisciplinaryAuthority(post).holder === 'governor'
     return {
       commander: (!stillOurs && input.commander) || formatDisciplinaryAuthority(post, thai),
@@ -81,7 +81,7 @@ export const accusedMovedStep = defineStepKind({
 export const accusedLeftStep = defineStepKind({
   ...statusStepDefaults,
   kind: 'accused-left',
-  when: (now) => possibleStepIf(isCaseAwaitingOutcome(now) && findAccusedLeavingDate(now) === null),
+  when: (now) => markStepAsOptionalIf(isCaseAwaitingOutcome(now) && findAccusedLeavingDate(now) === null),
   async asks(at) {
     const [known] = (await listExpectedDepartures(at.db, accusedOfficialIds(at), at.today)).filter(
       ({on, how}) => how !== 'moved' && on !== null && on <= at.today,
@@ -100,8 +100,8 @@ export const accusedDiedStep = defineStepKind({
   ...statusStepDefaults,
   kind: 'accused-died',
   letter: 'required',
-  when: (now) => possibleStepIf(isCaseAwaitingOutcome(now)),
+  when: (now) => markStepAsOptionalIf(isCaseAwaitingOutcome(now)),
   asks: () => ({onDay: ask.day()}),
   details: () => ({}),
-  done: alertUnsignedEnding,
+  done: alertCaseEndedWithoutSignature,
 })

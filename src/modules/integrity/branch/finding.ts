@@ -8,15 +8,15 @@ import {addDays, daysBetween, formatDay} from '#thai'
 import {antiCorruptionAct, civilServiceAct} from '../acts.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {alertUnsignedEnding} from '../docket/oversight.ts'
+import {alertCaseEndedWithoutSignature} from '../docket/oversight.ts'
 import {deriveProceedingsState, findLastStep, isAwaitingScreening, isUndecidedCase} from '../docket/state.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {validateGovernorAuthority} from '../power/post.ts'
 import {findDisciplinaryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {awaitsFindingReview, findAccusedLeavingDate, findAntiCorruptionFinding, isSeriousOffence} from './basis.ts'
 
@@ -35,9 +35,9 @@ export const findingReceivedStep = defineStepKind({
     if (isAwaitingScreening(state))
       return isFromAntiCorruptionBody(now) && findDisciplinaryAuthority(now.who).holder ? 'next' : 'possible'
     if (state === 'handed-over')
-      return possibleStepIf(findLastStep(now, 'sent-on')?.details.route === 'anti-corruption')
+      return markStepAsOptionalIf(findLastStep(now, 'sent-on')?.details.route === 'anti-corruption')
     // A second finding is allowed after a review was requested, because the review may produce a new finding.
-    return possibleStepIf(
+    return markStepAsOptionalIf(
       isUndecidedCase(state) && (!findAntiCorruptionFinding(now) || latestFindingStep(now)?.kind === 'review-asked'),
     )
   },
@@ -80,7 +80,7 @@ export const findingReviewRequestedStep = defineStepKind({
   by: 'edit',
   signed: true,
   when: (now) =>
-    possibleStepIf(
+    markStepAsOptionalIf(
       deriveProceedingsState(now) === 'report' &&
         latestFindingStep(now)?.kind === 'finding-received' &&
         !findLastStep(now, 'review-asked') &&
@@ -128,7 +128,7 @@ export const findingReviewAnsweredStep = defineStepKind({
   area: 'branch',
   about: 'accused',
   by: 'edit',
-  when: (now) => nextStepIf(awaitsFindingReview(now) && !isFinalDocketState(deriveProceedingsState(now))),
+  when: (now) => markStepAsNextIf(awaitsFindingReview(now) && !isFinalDocketState(deriveProceedingsState(now))),
   letter: 'required',
   words: 'optional',
   files: 'optional',
@@ -137,7 +137,7 @@ export const findingReviewAnsweredStep = defineStepKind({
   asks: () => ({answer: ask.singleChoice(ask.translatedChoices('branch.answer', ['stands', 'withdrawn']))}),
   details: (_at, {answer}) => ({stands: answer === 'stands'}),
   async done(tx, at, step) {
-    if (!step.details.stands) await alertUnsignedEnding(tx, at, step)
+    if (!step.details.stands) await alertCaseEndedWithoutSignature(tx, at, step)
   },
 })
 
@@ -219,7 +219,7 @@ export const manifestOffenceStep = defineStepKind({
           ผู้ถูกกล่าวหา: at.who ? formatNameWithPost(at.who) : '',
           เหตุผล: linesToBlocks(text),
           กรณีและหลักฐาน: [
-            buildStepFactsBlock({
+            buildStepLabelledValuesBlock({
               กรณี: thai(`branch.ground.${ground}`),
               ละทิ้งหน้าที่:
                 absentFrom &&

@@ -5,7 +5,7 @@ import {readJson} from '#lib'
 import {attachUploads, type CleanedUpload, cleanUploads, filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {addComplainant, sealComplainantUploads} from '../complainant/complainant.actions.ts'
+import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
 import {complainantByReceipt, complainants, listComplainants} from '../complainant/complainant.store.ts'
 import {type ComplainantIdentity, decryptComplainantIdentity, redactComplainant} from '../complainant/complainant.ts'
 import {hashComplaint} from '../complaint/letter.ts'
@@ -99,7 +99,7 @@ export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: Cen
       await write({kind: 'note', details: {}, words: without(text)})
     await importHandoverFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
     for await (const file of matter.sealedFiles)
-      await sealComplainantUploads(tx, deps.keys, id, [{...file, isClean: false}])
+      await quarantineComplainantUploads(tx, deps.keys, id, [{...file, isClean: false}])
   }
   return {docketId: docket.id, complainantIds}
 }
@@ -123,7 +123,7 @@ async function importHandoverFiles(
   for await (const upload of files) {
     const [file] = (await cleanUploads([upload])) as [CleanedUpload]
     count += 1
-    const open = await sealComplainantUploads(tx, keys, complainantId, [
+    const open = await quarantineComplainantUploads(tx, keys, complainantId, [
       {...file, name: file.name.replace('1', `${count}`)},
     ])
     await attachUploads(tx, open, {subject: docketSubject, subjectId: docketId, unitId, sealWith: keys})

@@ -2,7 +2,7 @@
 
 import type {Deps, Translate} from '#core'
 import {isUnconfirmedCertainty} from '#core/rules'
-import {parameterSourceLookup} from '#modules/compliance'
+import {createParameterSourceLookup} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
 import type {DocketSection} from '../docket/section.ts'
@@ -25,7 +25,7 @@ import {
 } from './unmet-deadlines.ts'
 
 export async function loadDeadlineDisplayContext(deps: Deps, lang: Lang, t: Translate) {
-  const [calendar, sourceOf] = await Promise.all([holidayCalendar(deps.db), parameterSourceLookup(deps)])
+  const [calendar, sourceOf] = await Promise.all([holidayCalendar(deps.db), createParameterSourceLookup(deps)])
   return {calendar, sourceOf, today: deps.clock.today(), lang, t}
 }
 

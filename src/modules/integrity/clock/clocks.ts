@@ -1,7 +1,7 @@
 // Derives a docket's deadlines from the same facts and rules that the compliance checks use.
 import type {Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
-import {findLastStep, listCurrentSteps, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {findLastStep, listCurrentSteps, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
 import type {DisciplineLaw} from '../law.ts'
 import {findPenaltyInForce} from '../penalty/case-status.ts'
@@ -194,7 +194,7 @@ function appealDeadlines({whose, facts, start, law}: DeadlineContext): DocketDea
   const appeal = buildAppealFacts(whose)
   const {orderKnownOn: knownThen, appealedOn: lawOn, decidedOn, carriedOutOn} = appeal
   const knownOn = findPenaltyServiceDate(whose, findPenaltyInForce(whose))
-  const rulings = listStepsAfter(whose, listStepsEver(whose, 'appealed').at(-1), 'appeal-decided')
+  const rulings = listStepsAfter(whose, listStepsAcrossRestarts(whose, 'appealed').at(-1), 'appeal-decided')
   const outcome = rulings[0]?.details.outcome
   const maySue =
     !outcome?.startsWith('quashed') && !rulings.some(({details}) => 'by' in details && details.by === 'court')

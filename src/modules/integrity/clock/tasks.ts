@@ -1,7 +1,7 @@
 // The docket tasks on the 'My work' page. Bystanders may see that page, so the tasks show references and steps, never
 // names.
 import type {Caller, Deps} from '#core'
-import {countTask, type Task, type TaskTone} from '#services/tasks'
+import {buildSummaryTask, type Task, type TaskTone} from '#services/tasks'
 import type {Day} from '#thai'
 import {complaintsPath, docketPath, newStepPath} from '../docket/docket.ts'
 import type {ActiveDocket} from './clock.store.ts'
@@ -107,13 +107,13 @@ export async function docketDeadlineTasks(deps: Deps, caller: Caller): Promise<T
       about: {key: 'deadline.about', values: {reference}},
       form: docketPath(id),
     }))
-    return countTask(key, some.length, href, {tone, ...(isNamed ? {notice: 'none'} : {items})})
+    return buildSummaryTask(key, some.length, href, {tone, ...(isNamed ? {notice: 'none'} : {items})})
   }
   return [
     ...waiting('deadline.tile.overdue', own, docketDeadlinesPath, 'breached'),
     ...waiting('deadline.tile.fresh', fresh, complaintsPath, 'due'),
-    ...countTask('deadline.tile.passed', overdue.length - own.length, docketDeadlinesPath, {tone: 'info'}),
-    ...countTask('deadline.tile.running', owed.length - overdue.length, docketDeadlinesPath, {tone: 'neutral'}),
+    ...buildSummaryTask('deadline.tile.passed', overdue.length - own.length, docketDeadlinesPath, {tone: 'info'}),
+    ...buildSummaryTask('deadline.tile.running', owed.length - overdue.length, docketDeadlinesPath, {tone: 'neutral'}),
     ...tasks,
   ]
 }

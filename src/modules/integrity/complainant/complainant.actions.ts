@@ -1,7 +1,7 @@
 import type {Reader, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound, readJson} from '#lib'
 import {type CleanedUpload, quarantineUncleanFiles} from '#services/files'
-import {newReceiptCode, receiptHash} from '#services/portal'
+import {hashReceiptCode, newReceiptCode} from '#services/portal'
 import {createPhraseRedactor, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketSteps, dockets, listDocketStepRows} from '../docket/docket.store.ts'
@@ -10,21 +10,21 @@ import {lockDocketForAction} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {thai} from '../step/paper.ts'
 import {
+  complainantIdentityReveals,
   complainants,
   custodians,
   findCustodian,
+  listComplainantIdentityReveals,
   listComplainants,
-  listUnsealings,
-  unsealings,
 } from './complainant.store.ts'
 import {
   type ComplainantIdentity,
-  complainantKeys,
+  complainantAccessMinutes,
   complainantSubject,
   decryptComplainantIdentity,
+  deriveComplainantEncryptionKeys,
   encryptComplainantIdentity,
   redactComplainant,
-  unsealWindowMinutes,
 } from './complainant.ts'
 
 type ComplainantInput = {
@@ -49,7 +49,7 @@ export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending:
     identitySealed: identity && encryptComplainantIdentity(keys, id, identity),
     wantsSecrecy: Number(sending.wantsSecrecy),
     namesGovernor: Number(sending.namesGovernor),
-    receiptHash: code === undefined ? (sending.receiptHash ?? null) : receiptHash(keys, code),
+    receiptHash: code === undefined ? (sending.receiptHash ?? null) : hashReceiptCode(keys, code),
     letterHash: sending.letterHash,
   }
   return complainants.add(tx, row, 'complainant-sealed', {unitId: docket.unitId}, id)
@@ -60,13 +60,13 @@ export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending:
  * confidential files.
  * @returns the remaining uploads, which may be attached to the docket
  */
-export async function sealComplainantUploads(
+export async function quarantineComplainantUploads(
   tx: Tx,
   keys: Keys,
   complainantId: string,
   files: readonly CleanedUpload[],
 ) {
-  const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: complainantKeys(keys)}
+  const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: deriveComplainantEncryptionKeys(keys)}
   return quarantineUncleanFiles(tx, files, owner)
 }
 
@@ -84,7 +84,7 @@ export const listCustodianCandidates = ({duties}: Dossier, namedBy: string | nul
  * Names the custodian of a docket's complainant data.
  * @throws Refusal not-found; forbidden; invalid
  */
-export async function nameCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {
+export async function appointIdentityCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {
   const dossier = await lockDocketForAction(tx, docketId, 'assign')
   const [, name] = listCustodianCandidates(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
   if (name === undefined) throw invalidField('accountId', 'form.choiceRequired')
@@ -100,7 +100,7 @@ type UserContext = Pick<Tx, 'actor' | 'ability'> & {db: Reader}
  * complainant's confidential files.
  * @throws Refusal forbidden
  */
-export async function requireUnsealPermission({db, actor, ability}: UserContext, docketId: string) {
+export async function requireComplainantRevealPermission({db, actor, ability}: UserContext, docketId: string) {
   const {accountId} = actor
   const isCustodian = (await findCustodian(db, docketId))?.accountId === accountId
   const isKeeper = (await findReadableDocket(db, ability, docketId))?.allowed.assign === true
@@ -113,37 +113,37 @@ export async function requireUnsealPermission({db, actor, ability}: UserContext,
  * identity.
  * @throws Refusal forbidden
  */
-export async function assertRecentlyUnsealed(
+export async function assertComplainantRecentlyRevealed(
   asker: UserContext & Pick<Tx, 'now'>,
   docketId: string,
   {forFiles = false} = {},
 ) {
-  const {accountId, isCustodian} = await requireUnsealPermission(asker, docketId)
+  const {accountId, isCustodian} = await requireComplainantRevealPermission(asker, docketId)
   if (forFiles && !isCustodian) throw forbidden('complainant.problem.filesForCustodian')
-  const since = new Date(Date.parse(asker.now) - unsealWindowMinutes * 60_000).toISOString()
-  const openings = await listUnsealings(asker.db, docketId)
+  const since = new Date(Date.parse(asker.now) - complainantAccessMinutes * 60_000).toISOString()
+  const openings = await listComplainantIdentityReveals(asker.db, docketId)
   if (!openings.some((each) => each.accountId === accountId && each.recordedAt >= since))
     throw forbidden('complainant.problem.sealedAgain')
 }
 
-export async function unsealComplainant(tx: Tx, docketId: string, reason: string): Promise<void> {
+export async function revealComplainantIdentity(tx: Tx, docketId: string, reason: string): Promise<void> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
-  const {accountId, isKeeper} = await requireUnsealPermission(tx, docketId)
+  const {accountId, isKeeper} = await requireComplainantRevealPermission(tx, docketId)
   // The case manager must acknowledge each viewing of the complainant's identity. A viewing by the case manager is
   // acknowledged automatically.
   const notedByName = isKeeper ? tx.actor.name : null
-  await unsealings.add(tx, {docketId, accountId, reason, notedByName}, 'complainant-opened', {unitId})
+  await complainantIdentityReveals.add(tx, {docketId, accountId, reason, notedByName}, 'complainant-opened', {unitId})
 }
 
 /**
  * Records that the case manager has reviewed the log of who viewed the complainant's identity, up to and including the
  * entry `latestId`.
  */
-export async function acknowledgeUnsealings(tx: Tx, docketId: string, latestId: string): Promise<void> {
+export async function acknowledgeIdentityReveals(tx: Tx, docketId: string, latestId: string): Promise<void> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'assign')).docket
-  for (const row of await listUnsealings(tx.db, docketId))
+  for (const row of await listComplainantIdentityReveals(tx.db, docketId))
     if (row.notedByName === null && row.id <= latestId)
-      await unsealings.change(tx, row, {notedByName: tx.actor.name}, 'opening-noted', {unitId})
+      await complainantIdentityReveals.change(tx, row, {notedByName: tx.actor.name}, 'opening-noted', {unitId})
 }
 
 /**
@@ -155,14 +155,14 @@ export async function issueComplainantCode(tx: Tx, keys: Keys, docketId: string,
   const row = await complainants.locked(tx, id, null, {docketId})
   const code = newReceiptCode()
   if (row.receiptHash !== null) throw conflict('complainant.problem.hasCode')
-  await complainants.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'receipt-given', {unitId})
+  await complainants.change(tx, row, {receiptHash: hashReceiptCode(keys, code)}, 'receipt-given', {unitId})
   return code
 }
 
 /** Issues a new receipt code to an identified complainant, and invalidates all their earlier codes for this docket. */
 export async function replaceComplainantCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
-  await assertRecentlyUnsealed(tx, docketId)
+  await assertComplainantRecentlyRevealed(tx, docketId)
   const rows = await listComplainants(tx.db, docketId)
   const whose = rows.find((row) => row.id === id)
   const code = newReceiptCode()
@@ -170,7 +170,7 @@ export async function replaceComplainantCode(tx: Tx, keys: Keys, docketId: strin
   for (const row of rows.filter(
     (each) => JSON.stringify(decryptComplainantIdentity(keys, each)) === JSON.stringify(identity),
   )) {
-    const hash = receiptHash(keys, row === whose ? code : newReceiptCode())
+    const hash = hashReceiptCode(keys, row === whose ? code : newReceiptCode())
     await complainants.change(tx, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
   }
   return code
@@ -188,7 +188,7 @@ export async function correctComplainantIdentity(
   input: ComplainantIdentity & {reason: string},
 ) {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
-  await assertRecentlyUnsealed(tx, docketId)
+  await assertComplainantRecentlyRevealed(tx, docketId)
   const row = await complainants.locked(tx, id, null, {docketId})
   const old = orNotFound(decryptComplainantIdentity(keys, row))
   const typed = Object.entries(input).filter(([part, text]) => part in old && text !== null)
@@ -228,7 +228,7 @@ export async function redactDocket(tx: Tx, keys: Keys, id: string, phrases: stri
   if (problem) throw invalid([problem])
   const hide = createPhraseRedactor(splitNonEmptyLines(phrases))
   const bytes = Buffer.from(texts.filter((text) => hide(text) !== text).join('\n\n'))
-  await sealComplainantUploads(tx, keys, complainant.id, [
+  await quarantineComplainantUploads(tx, keys, complainant.id, [
     {field: 'phrases', name: thai('complainant.masking.file'), bytes, isClean: false},
   ])
   const more = {unitId: docket.unitId, reason: hide(reason)}

@@ -11,15 +11,15 @@ import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketSection} from '../docket/section.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {findCustodian, listComplainants, listUnsealings} from './complainant.store.ts'
+import {findCustodian, listComplainantIdentityReveals, listComplainants} from './complainant.store.ts'
 import {
+  complainantAccessMinutes,
   complainantIdentityFields,
-  complainantKeys,
   complainantPath,
   complainantSubject,
   complaintTrackingPath,
   decryptComplainantIdentity,
-  unsealWindowMinutes,
+  deriveComplainantEncryptionKeys,
 } from './complainant.ts'
 import {findOwedComplainantNotice} from './correspondence.ts'
 
@@ -29,7 +29,7 @@ export const complainantSection: DocketSection = async ({deps: {db}, caller, ope
   if (rows.length === 0) return null
   const [custodian, openings, files] = await Promise.all([
     findCustodian(db, docket.id),
-    listUnsealings(db, docket.id),
+    listComplainantIdentityReveals(db, docket.id),
     filesOfRecords(db, complainantSubject, pluckIds(rows)),
   ])
   const isSigned = rows.some(({identitySealed}) => identitySealed !== null)
@@ -70,14 +70,19 @@ export const complainantSection: DocketSection = async ({deps: {db}, caller, ope
  * Builds the page that shows the decrypted identities of a docket's complainants. A person who sent the complaint
  * several times appears once.
  */
-export async function unsealedComplainantPage(
+export async function complainantIdentityPage(
   {db, keys}: Deps,
   {docket}: AuthorisedDossier,
   withFiles: boolean,
   t: Translate,
 ) {
   const rows = await listComplainants(db, docket.id)
-  const files = await listFileViewsByRecord({db, keys: complainantKeys(keys)}, complainantSubject, pluckIds(rows), t)
+  const files = await listFileViewsByRecord(
+    {db, keys: deriveComplainantEncryptionKeys(keys)},
+    complainantSubject,
+    pluckIds(rows),
+    t,
+  )
   const read = rows.map((row) => ({...row, identity: decryptComplainantIdentity(keys, row)}))
   const people = [...Map.groupBy(read, ({identity}) => JSON.stringify(identity)).values()].map((own) => {
     const [{id, identity, identitySealed}] = own as [(typeof own)[number]]
@@ -101,7 +106,7 @@ export async function unsealedComplainantPage(
   return {
     ...pageHead(t('complainant.unsealed.title'), ...docketCrumbs(docket, t)),
     lead: t(withFiles ? 'complainant.unsealed.lead' : 'complainant.unsealed.leadOfKeeper', {
-      minutes: unsealWindowMinutes,
+      minutes: complainantAccessMinutes,
     }),
     people,
     back: docketPath(docket.id),

@@ -11,9 +11,9 @@ import {docketForms} from '../docket/docket-form.ts'
 import {type AuthorisedDossier, requireDocket} from '../docket/lock.ts'
 import * as act from './complainant.actions.ts'
 import {loadRedactableDocketTexts, redactDocket} from './complainant.actions.ts'
-import {complaintReceiptPage, unsealedComplainantPage} from './complainant.page.ts'
+import {complainantIdentityPage, complaintReceiptPage} from './complainant.page.ts'
 import {findCustodian, listComplainants} from './complainant.store.ts'
-import {complainantKeys, complainantPath, complainantSubject} from './complainant.ts'
+import {complainantPath, complainantSubject, deriveComplainantEncryptionKeys} from './complainant.ts'
 
 const complainantRoute = (below: string) => complainantPath(':id', below)
 
@@ -32,23 +32,26 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       lead: t(`complainant.custodian.${guardians(opened, ctx).length === 0 ? 'nobody' : 'lead'}`),
       verb: t('complainant.custodian.title'),
     }),
-    run: (tx, {docket}, {accountId}) => act.nameCustodian(tx, docket.id, accountId),
+    run: (tx, {docket}, {accountId}) => act.appointIdentityCustodian(tx, docket.id, accountId),
     flash: 'complainant.said.named',
   })
   form('opening', {
     path: complainantRoute('opening'),
     async load(ctx) {
       const opened = await requireDocket(ctx, deps)
-      await act.requireUnsealPermission({...ctx.state.caller, db: deps.db}, opened.docket.id)
+      await act.requireComplainantRevealPermission({...ctx.state.caller, db: deps.db}, opened.docket.id)
       return opened
     },
     fields: {reason: field.textarea(1000, {label: 'docket.field.unsealedFor'})},
     page: (_, t) => ({verb: t('complainant.opening.title')}),
-    run: (tx, {docket}, {reason}) => act.unsealComplainant(tx, docket.id, reason),
+    run: (tx, {docket}, {reason}) => act.revealComplainantIdentity(tx, docket.id, reason),
     async respond(_, __, ctx) {
       const opened = await requireDocket(ctx, deps)
-      const {isCustodian} = await act.requireUnsealPermission({...ctx.state.caller, db: deps.db}, opened.docket.id)
-      const page = await unsealedComplainantPage(deps, opened, isCustodian, translatorFor(ctx))
+      const {isCustodian} = await act.requireComplainantRevealPermission(
+        {...ctx.state.caller, db: deps.db},
+        opened.docket.id,
+      )
+      const page = await complainantIdentityPage(deps, opened, isCustodian, translatorFor(ctx))
       show(ctx, deps, 'integrity/complainant/unsealed', page)
     },
   })
@@ -57,7 +60,10 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     path: complainantRoute(':complainant/correction'),
     async load(ctx) {
       const opened = await requireDocket(ctx, deps)
-      await act.assertRecentlyUnsealed({...ctx.state.caller, db: deps.db, now: deps.clock.now()}, opened.docket.id)
+      await act.assertComplainantRecentlyRevealed(
+        {...ctx.state.caller, db: deps.db, now: deps.clock.now()},
+        opened.docket.id,
+      )
       return opened
     },
     fields: {...identityFields, reason: correctionReason},
@@ -83,7 +89,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
   form('noted', {
     postTo: complainantRoute('noted'),
     fields: {latest: field.hidden(asSent)},
-    run: (tx, {docket}, {latest}) => act.acknowledgeUnsealings(tx, docket.id, latest),
+    run: (tx, {docket}, {latest}) => act.acknowledgeIdentityReveals(tx, docket.id, latest),
     flash: 'complainant.said.noted',
   })
   router.get(complainantRoute('files/:file'), (ctx) => sendSealedFile(ctx, deps))
@@ -109,8 +115,8 @@ async function sendSealedFile(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = await listComplainants(deps.db, docket.id)
   if (file?.subject !== complainantSubject || !rows.some(({id}) => id === file.subjectId)) throw notFound()
   await transact(deps, ctx.state.caller, async (tx) => {
-    await act.assertRecentlyUnsealed(tx, docket.id, {forFiles: true})
+    await act.assertComplainantRecentlyRevealed(tx, docket.id, {forFiles: true})
     dockets.tell(tx, docket, 'sealed-file-read', {after: {fileId: file.id}})
   })
-  await sendFile(ctx, {...deps, keys: complainantKeys(deps.keys)}, file, true)
+  await sendFile(ctx, {...deps, keys: deriveComplainantEncryptionKeys(deps.keys)}, file, true)
 }

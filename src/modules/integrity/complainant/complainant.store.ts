@@ -20,7 +20,7 @@ export const complainants = withEvents('complainant', {
   say: {identitySealed: () => true, wantsSecrecy: toBoolean, namesGovernor: toBoolean},
 })
 export const custodians = withEvents('custodian', docketEventOptions)
-export const unsealings = withEvents('unsealing', {...docketEventOptions, as: {reason: 'unsealedFor'}})
+export const complainantIdentityReveals = withEvents('unsealing', {...docketEventOptions, as: {reason: 'unsealedFor'}})
 
 export const listComplainants = (db: Reader, docketId: string) =>
   db.selectFrom('complainant').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
@@ -56,7 +56,7 @@ export const findCustodian = (db: Reader, docketId: string) =>
   db.selectFrom('custodian').selectAll().where('docketId', '=', docketId).executeTakeFirst()
 
 /** Lists the log entries of users viewing the identity of a docket's complainant, newest first. */
-export const listUnsealings = (db: Reader, docketId: string) =>
+export const listComplainantIdentityReveals = (db: Reader, docketId: string) =>
   db.selectFrom('unsealing').selectAll().where('docketId', '=', docketId).orderBy('id', 'desc').execute()
 
 const unacknowledgedQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
@@ -73,7 +73,7 @@ const unacknowledgedQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition
  * Lists a task for each docket in which someone viewed the complainant's identity and the case manager has not yet
  * acknowledged that viewing.
  */
-export async function unsealingTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
+export async function listIdentityRevealReviewTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const rows = await unacknowledgedQuery(db, {rows: docketAccessCondition(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
     // Include the docket's reference in the label's values. Notifications identify this type of task by those values,

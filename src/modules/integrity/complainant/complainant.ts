@@ -46,15 +46,15 @@ export type ComplainantIdentity = Record<(typeof complainantIdentityFields)[numb
  * After the custodian gives a reason to view a complainant's identity, the number of minutes in which the custodian can
  * download the complainant's confidential files and replace a receipt code.
  */
-export const unsealWindowMinutes = 15
+export const complainantAccessMinutes = 15
 
-export function complainantKeys(keys: Keys): Keys {
+export function deriveComplainantEncryptionKeys(keys: Keys): Keys {
   const own = derivePurposeKey(keys, 'complainant')
   return {...keys, field: own, file: own}
 }
 
 export const encryptComplainantIdentity = (keys: Keys, id: string, identity: ComplainantIdentity): string =>
-  seal(complainantKeys(keys), `complainant ${id}`, JSON.stringify(identity))
+  seal(deriveComplainantEncryptionKeys(keys), `complainant ${id}`, JSON.stringify(identity))
 
 /**
  * Decrypts a complainant's identity. Returns null if none was given, or if it was encrypted with a different key file.
@@ -66,7 +66,9 @@ export function decryptComplainantIdentity(
   try {
     return identitySealed === null
       ? null
-      : readJson<ComplainantIdentity>(unseal(complainantKeys(keys), `complainant ${id}`, identitySealed))
+      : readJson<ComplainantIdentity>(
+          unseal(deriveComplainantEncryptionKeys(keys), `complainant ${id}`, identitySealed),
+        )
   } catch {
     return null
   }

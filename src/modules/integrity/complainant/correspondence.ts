@@ -5,16 +5,16 @@ import {linesToBlocks} from '#services/approvals'
 import {type DocketState, docketStates, isFinalDocketState} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
-import {alertNewBars, raiseDocketAlert} from '../docket/oversight.ts'
-import {listStepsEver} from '../docket/state.ts'
+import {raiseAlertsForNewAccessBars, raiseDocketAlert} from '../docket/oversight.ts'
+import {listStepsAcrossRestarts} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {defineStepKind, possibleStepIf} from '../step/step.ts'
+import {defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const listNotifiedTopics = (dossier: Dossier) =>
-  listStepsEver({...dossier, who: null}, 'told').map(({details}) => details.what)
+  listStepsAcrossRestarts({...dossier, who: null}, 'told').map(({details}) => details.what)
 
 /** Returns the notification that the complainant is still owed, if any. A joined docket has no result of its own. */
 export function findOwedComplainantNotice(dossier: Dossier): 'receipt' | 'result' | null {
@@ -42,7 +42,7 @@ export const complainantNotifiedStep = defineStepKind({
   about: 'docket',
   by: 'edit',
   when: (now) =>
-    possibleStepIf(
+    markStepAsOptionalIf(
       now.docket.kind === 'complaint' &&
         !(isFinalDocketState(now.docket.state) && listNotifiedTopics(now).includes('result')),
     ),
@@ -92,14 +92,14 @@ export const complainantAdditionStep = defineStepKind({
   area: 'complainant',
   about: 'docket',
   by: 'edit',
-  when: ({docket}) => possibleStepIf(docket.kind === 'complaint' && !isFinalDocketState(docket.state)),
+  when: ({docket}) => markStepAsOptionalIf(docket.kind === 'complaint' && !isFinalDocketState(docket.state)),
   words: 'required',
   files: 'optional',
   details: () => ({}),
   // Update the access bars, because the new text may name someone.
   async done(tx, at) {
     await refreshDocketAccess(tx, at.docket.id)
-    await alertNewBars(tx, at)
+    await raiseAlertsForNewAccessBars(tx, at)
   },
   aside: true,
 })

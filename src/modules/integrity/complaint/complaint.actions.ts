@@ -1,12 +1,12 @@
 import type {Deps, Tx} from '#core'
 import {attachUploads, type CleanedUpload} from '#services/files'
 import {noteLateEntry} from '#services/from-paper'
-import {addComplainant, sealComplainantUploads} from '../complainant/complainant.actions.ts'
+import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
 import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
 import {createDocket, type NewAccused} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {addDocketBar, assignDocketDuty, isBarredFromDocket, loadBarReasons} from '../docket/guard.ts'
+import {addDocketBar, assignPersonToDocket, isBarredFromDocket, loadBarReasons} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
@@ -41,7 +41,12 @@ export async function enterComplaint(tx: Tx, deps: Deps, entered: NewComplaint) 
     namesGovernor: named.includes('governor'),
     letterHash,
   }
-  const open = await sealComplainantUploads(tx, deps.keys, await addComplainant(tx, deps.keys, docket, sending), files)
+  const open = await quarantineComplainantUploads(
+    tx,
+    deps.keys,
+    await addComplainant(tx, deps.keys, docket, sending),
+    files,
+  )
   await attachUploads(tx, open, {subject: docketSubject, subjectId: docket.id, unitId, sealWith: deps.keys})
   return {id: earlier ?? ((await assignEnteringUser(tx, dossier)) ? docket.id : null), isRepeated: earlier !== null}
 }
@@ -71,7 +76,7 @@ async function assignEnteringUser(tx: Tx, dossier: Dossier): Promise<boolean> {
   const {accountId, officialId, name} = tx.actor
   const self = {accountId, officialId, name}
   const [why] = await loadBarReasons(tx, dossier, [self])
-  if (!why) await assignDocketDuty(tx, dossier, self, 'officer')
+  if (!why) await assignPersonToDocket(tx, dossier, self, 'officer')
   else if (!isBarredFromDocket(dossier, self)) await addDocketBar(tx, dossier.docket, self, why)
   return !why
 }

@@ -5,7 +5,7 @@ import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {complaintChannels, complaintsPath} from '../docket/docket.ts'
 import {plausibleDateRange} from '../step/ask.ts'
 import {buildComplainantFields, complaintContentFields, validateAnonymityChoice} from './letter.ts'
@@ -71,9 +71,11 @@ export function validateComplaintEntry(input: Partial<ComplaintEntryInput>, toda
   if (channel && needed.length === 0) unasked.push('sender')
   return [
     ...validateAnonymityChoice(input),
-    ...needed.filter((name) => !input[name]).map((name) => problemAt(name, 'intake.problem.needed')),
-    ...unasked.filter((name) => input[name]).map((name) => problemAt(name, 'intake.problem.unasked')),
-    ...(receivedOn && receivedOn > today ? [problemAt('receivedOn', 'docket.problem.notYet')] : []),
-    ...(receivedOn && centreOn && centreOn > receivedOn ? [problemAt('centreOn', 'intake.problem.centreLater')] : []),
+    ...needed.filter((name) => !input[name]).map((name) => buildFieldError(name, 'intake.problem.needed')),
+    ...unasked.filter((name) => input[name]).map((name) => buildFieldError(name, 'intake.problem.unasked')),
+    ...(receivedOn && receivedOn > today ? [buildFieldError('receivedOn', 'docket.problem.notYet')] : []),
+    ...(receivedOn && centreOn && centreOn > receivedOn
+      ? [buildFieldError('centreOn', 'intake.problem.centreLater')]
+      : []),
   ]
 }

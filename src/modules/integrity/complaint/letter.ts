@@ -2,7 +2,7 @@
 import {blindIndex, type Keys, type Problem, parsePastedAddress} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
-import {choices, optionalText, requiredText} from '#web/fields'
+import {multipleChoiceSchema, optionalText, requiredText} from '#web/fields'
 import {type ComplainantIdentity, complainantIdentityFields, redactComplainant} from '../complainant/complainant.ts'
 import {caseManagerRoles, complaintCategories} from '../docket/docket.ts'
 
@@ -21,13 +21,15 @@ export const complaintContentFields = {
   title: field.custom({kind: 'text', max: 200, rows: 2, autocomplete: 'off'}, requiredText(200).transform(cleanText)),
   category: field.radios(complaintCategories, 'docket.category', {label: 'docket.field.category'}),
   against: field.textarea(1000, {...shortTextareaOptions, help: true}),
-  named: field.parsedBy(
+  named: field.withSchema(
     field.checkboxes(caseManagerRoles, 'docket.desk', {
       label: 'intake.field.named',
       help: 'intake.help.named',
       optional: true,
     }),
-    choices(caseManagerRoles).transform((ticked) => caseManagerRoles.filter((desk) => ticked.includes(desk))),
+    multipleChoiceSchema(caseManagerRoles).transform((ticked) =>
+      caseManagerRoles.filter((desk) => ticked.includes(desk)),
+    ),
   ),
   what: field.textarea(maxComplaintLength, {rows: 8, help: true}),
   whenWhere: field.textarea(2000, shortTextareaOptions),

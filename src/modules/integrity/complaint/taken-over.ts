@@ -2,7 +2,7 @@
 // about.
 import type {Day} from '#thai'
 import type {DocketTable} from '../docket/tables.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate} from '../step/paper.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate} from '../step/paper.ts'
 import {defineStepKind} from '../step/step.ts'
 import type {NewStep} from '../step/step-write.ts'
 
@@ -34,7 +34,7 @@ export const buildHandoverStep = (
     title: 'บันทึกการส่งมอบและรับมอบเรื่องร้องเรียน',
     opening: `${docket.sender} ได้ส่งมอบเรื่องร้องเรียนเจ้าหน้าที่ของรัฐ และผู้รับมอบได้รับไว้แล้ว ดังนี้`,
     blocks: [
-      buildStepFactsBlock({
+      buildStepLabelledValuesBlock({
         เลขที่ของศูนย์ดำรงธรรม: docket.letter,
         วันที่ศูนย์ดำรงธรรมรับเรื่อง: formatDocketDocumentDate(centreOn),
         วันที่ส่งมอบ: formatDocketDocumentDate(docket.receivedOn),

@@ -5,7 +5,7 @@ import {cleanText} from '#thai'
 import {docketStepById} from '../docket/docket.store.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
-import {citedAs} from '../penalty/filing.ts'
+import {formatDocketDocumentCitation} from '../penalty/filing.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
 import * as ask from '../step/ask.ts'
 import {changesPersonnelFile, isDocketOrderStep} from '../step/order-number.ts'
@@ -14,7 +14,7 @@ import {
   type DocketSnapshot,
   type DocketStepContext,
   defineStepKind,
-  possibleStepIf,
+  markStepAsOptionalIf,
   readStepDocument,
   type StepDocument,
   type StepKind,
@@ -25,7 +25,7 @@ import {buildStepDocumentBody} from '../step/step-wording.ts'
 const importCorrections = () => import('./correction.ts')
 const importCorrectionActions = () => import('./correction.actions.ts')
 
-const citeStep = (step: DocketStep) => `${thai(`docket.step.${step.kind}`)} ${citedAs(step)}`
+const citeStep = (step: DocketStep) => `${thai(`docket.step.${step.kind}`)} ${formatDocketDocumentCitation(step)}`
 const getStep = ({steps}: DocketSnapshot, id: string | undefined) => steps.find((step) => step.id === id) as DocketStep
 const problem = (key: string): Problem[] => [{field: 'step', message: {key: `docket.problem.${key}`}}]
 
@@ -77,7 +77,7 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
       ...(document?.to && {to: document.to}),
       ...(form === 'order' && {forSigner: opinion}),
       title: `${verb}${noun}`,
-      earlier: `${noun}${citedAs(step)} เรื่อง ${document?.title ?? thai(`docket.step.${step.kind}`)}`,
+      earlier: `${noun}${formatDocketDocumentCitation(step)} เรื่อง ${document?.title ?? thai(`docket.step.${step.kind}`)}`,
     }
   }
 
@@ -97,7 +97,7 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
   const amended = defineStepKind({
     ...shared,
     kind: 'amended',
-    when: (now) => possibleStepIf(papersFor('amended', now).length),
+    when: (now) => markStepAsOptionalIf(papersFor('amended', now).length),
     asks: (at) => ({step: whichPaper('amended', at), was: ask.text(1000), reads: ask.text(1000)}),
     async details(at, {step, was, reads}, refuse) {
       const document = await loadStepDocument(at, step)
@@ -131,7 +131,7 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
   const revoked = defineStepKind({
     ...shared,
     kind: 'revoked',
-    when: (now) => possibleStepIf(papersFor('revoked', now).length),
+    when: (now) => markStepAsOptionalIf(papersFor('revoked', now).length),
     asks: (at) => ({step: whichPaper('revoked', at)}),
     async details(at, {step}) {
       const falling = (await importCorrections()).listStepsWithDependents(at, [step])

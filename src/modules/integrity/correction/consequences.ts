@@ -15,7 +15,7 @@ import {loadDisciplineLaw} from '../law.ts'
  * Creates the function that previews the effects of correcting a docket (a form's `follows` option). The function lists
  * the docket's statuses, step dates and deadlines, and each accused's employment status.
  */
-export const docketConsequences =
+export const createDocketCorrectionPreview =
   (deps: Deps) =>
   async (db: Reader, {docket, accused}: Dossier, t: Translate): Promise<Consequence[]> => {
     const today = deps.clock.today()

@@ -13,7 +13,7 @@ import {
   withdrawPaperEntries,
   wrongScansField,
 } from '#services/from-paper'
-import {freeOutsideNumber} from '#services/registers'
+import {releaseExternalDocumentNumber} from '#services/registers'
 import {correctionReason, type RequestState, type Upload} from '#web'
 import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
@@ -77,7 +77,7 @@ export async function correctStep(
   if (sent.version !== (await loadStepVersion(tx.db, row))) throw conflict('refusal.changed')
 
   await kind.revert?.(tx, buildStepCorrectionContext(buildStepContext(tx, deps, before), row), old)
-  await freeOutsideNumber(tx, docketStepSubject, id)
+  await releaseExternalDocumentNumber(tx, docketStepSubject, id)
   const now = buildStepContext(tx, deps, await lockDocket(tx, docketId))
   const at = {...buildStepCorrectionContext(now, row), today: parseStepDate(now, sent.body.onDay) ?? row.onDay}
   const {answers, problems} = await parseStepAnswers(stepCorrectionFields, sent.body)
@@ -228,7 +228,7 @@ export async function retractDocketSteps(
       step,
     )
     if (state === 'revoked') continue
-    await freeOutsideNumber(tx, docketStepSubject, step.id)
+    await releaseExternalDocumentNumber(tx, docketStepSubject, step.id)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id: step.id}, reason)
   }
   if (retracted[0]) await recalculateDocket(tx, deps, before, retracted[0])

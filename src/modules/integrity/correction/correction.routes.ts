@@ -1,11 +1,16 @@
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
-import {attachSignedOriginal, duplicateNumberQuestions, findSignerChanges, originalFields} from '#services/documents'
+import {
+  attachSignedOriginal,
+  findSignerChanges,
+  listDuplicateRegistryNumberQuestions,
+  originalFields,
+} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import {buildFormWidgets, type Ctx, correctionReason, field, formModel, type Routes, translatorFor} from '#web'
 import {docketStepById} from '../docket/docket.store.ts'
-import {docketRecord, docketStepPath, docketStepSubject} from '../docket/docket.ts'
+import {buildDocketRecordReference, docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket/docket-form.ts'
 import {lockDocket, requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
@@ -14,7 +19,7 @@ import {stepTemplate} from '../step/paper.ts'
 import {canEnterStepNumber} from '../step/step.actions.ts'
 import {formatStepName} from '../step/step.page.ts'
 import {buildStepForm, restoreStepAnswers, stepDateFields} from '../step/step-form.ts'
-import {docketConsequences} from './consequences.ts'
+import {createDocketCorrectionPreview} from './consequences.ts'
 import {
   buildStepCorrectionContext,
   correctStep,
@@ -55,7 +60,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
         onDay: Reflect.get(days, 'onDay'),
       }),
     values: ({row}) => ({onDay: row.onDay}),
-    follows: docketConsequences(deps),
+    follows: createDocketCorrectionPreview(deps),
     async model({row, ...now}, {page, state}, ctx) {
       const kind = findDocketStepKind(row.kind)
       if (!kind || !canCorrectDocketStep(row)) throw conflict('docket.problem.stays')
@@ -81,7 +86,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     ...common('withdrawal'),
     fields: {reason: correctionReason},
-    follows: docketConsequences(deps),
+    follows: createDocketCorrectionPreview(deps),
     async run(tx, {row}, {reason}) {
       await withdrawSteps(tx, deps, row.docketId, [row.id], reason)
       return canStillReadDocket(tx, row.docketId)
@@ -93,7 +98,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       letter: field.text(120),
       signedOn: field.date({label: 'original.field.signedOn', optional: true}),
       ...originalFields,
-      reason: field.omissible(correctionReason),
+      reason: field.asRemovableField(correctionReason),
     },
     adapt: ({row}) => (row.letter !== null && canEnterStepNumber(row) ? {} : {reason: null}),
     values: async ({row}) => ({
@@ -105,7 +110,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     questions: ({row, ...at}, {letter, signedOn}) =>
       findDocketStepKind(row.kind)?.isOrder
         ? listOrderNumberConfirmations(at, findDocketStepKind(row.kind), {letter, onDay: signedOn ?? row.onDay})
-        : duplicateNumberQuestions(deps.db, letter, signedOn ?? row.onDay, {
+        : listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn ?? row.onDay, {
             kind: stepTemplate.name,
             subjectId: row.id,
           }),
@@ -116,7 +121,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       await attachSignedOriginal(
         tx,
         deps,
-        {kind: stepTemplate.name, subjectId: row.id, record: docketRecord(docket)},
+        {kind: stepTemplate.name, subjectId: row.id, record: buildDocketRecordReference(docket)},
         input,
       )
       await recordStepNumberAndDate(tx, deps, row.id, input)

@@ -1,7 +1,7 @@
 // Determines whether a docket step can be corrected or withdrawn, and which later steps depend on it.
 
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {listStepsEver} from '../docket/state.ts'
+import {listStepsAcrossRestarts} from '../docket/state.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {findDocketStepKind} from '../kinds.ts'
@@ -41,7 +41,7 @@ export function docketBeforeStep<D extends Dossier>(dossier: D, step: Omit<Docke
   const since = {steps: dossier.steps.slice(earlier.length), proposed: []}
   const accused = dossier.accused.map((who) => ({
     ...who,
-    ...listStepsEver({...since, who}, 'post-stated', 'accused-moved')[0]?.details.before,
+    ...listStepsAcrossRestarts({...since, who}, 'post-stated', 'accused-moved')[0]?.details.before,
   }))
   return {
     ...rebuildDossierWithSteps(dossier, earlier),

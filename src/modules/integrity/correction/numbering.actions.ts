@@ -7,7 +7,7 @@ import {lockDocket} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {thai} from '../step/paper.ts'
-import {numberStep} from '../step/step.actions.ts'
+import {recordStepDocumentNumber} from '../step/step.actions.ts'
 import {restoreStepAnswers} from '../step/step-form.ts'
 import {buildStepContext} from '../step/step-write.ts'
 import {buildStepCorrectionContext, correctStep, loadStepVersion} from './correction.actions.ts'
@@ -38,5 +38,5 @@ export async function recordStepNumberAndDate(tx: Tx, deps: Deps, id: string, nu
   const {letter, signedOn, reason = null} = numbering
   const row = orNotFound(await docketStepById(tx.db, id))
   if (signedOn && signedOn !== row.onDay) await redateStep(tx, deps, row, signedOn)
-  await numberStep(tx, deps, row, {letter, reason})
+  await recordStepDocumentNumber(tx, deps, row, {letter, reason})
 }

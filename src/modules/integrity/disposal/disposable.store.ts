@@ -3,7 +3,7 @@
 import {type Ability, inBatches, type Reader, type Tx, visible} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {type Disposable, type EndedRecord, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, type EndedRecord, extractRowTexts, wipeServiceData} from '#services/disposal'
 import type {Day} from '#thai'
 import {complainantSubject, decryptComplainantIdentity} from '../complainant/complainant.ts'
 import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
@@ -176,7 +176,7 @@ async function loadJoinedGroupLookup(db: Reader) {
 const hasNothingPending = (dossier: Dossier): boolean =>
   dossier.proposed.length === 0 && !dossier.accused.some((who) => findSuspensionInForce({...dossier, who}))
 
-export const disposableDockets: Disposable = {
+export const disposableDockets: DisposableRecordType = {
   subject: docketSubject,
   async ended(db, ability, until, id, today) {
     const groupOf = await loadJoinedGroupLookup(db)

@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import {matchInterestConflicts} from '#modules/committee'
 import {listOfficialRelatives, type Relative} from '#modules/personnel'
-import {type Day, isSameFullName, nameWithoutTitle, searchText} from '#thai'
+import {buildNormalisedSearchText, type Day, isSameFullName, nameWithoutTitle} from '#thai'
 import type {CaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import type {DocketBarTable, PersonReference} from './tables.ts'
@@ -39,16 +39,16 @@ const positionPatterns: Record<CaseManagerRole, RegExp> = {
 }
 
 export const mentionsPosition = (against: string | null, desk: CaseManagerRole): boolean =>
-  positionPatterns[desk].test(searchText(against ?? ''))
+  positionPatterns[desk].test(buildNormalisedSearchText(against ?? ''))
 
 /** Caches normalised names, because the same few people are searched for in thousands of dockets. */
 const normalisedNameCache = new WeakMap<object, string>()
 
-/** Whether a person's full name occurs in a text normalised by `searchText`. A one-word name never matches. */
+/** Whether a person's full name occurs in a text normalised by `buildNormalisedSearchText`. A one-word name never matches. */
 export function mentionsFullName(written: string, person: {name: string}): boolean {
   if (!normalisedNameCache.has(person)) {
     const bare = nameWithoutTitle(person.name)
-    normalisedNameCache.set(person, bare.includes(' ') ? searchText(bare) : '')
+    normalisedNameCache.set(person, bare.includes(' ') ? buildNormalisedSearchText(bare) : '')
   }
   const name = normalisedNameCache.get(person)
   return Boolean(name) && written.includes(name ?? '')
@@ -65,9 +65,9 @@ function createMentionTest({
 }: Dossier): (person: PersonReference & Partial<DocketOfficeHolder>) => boolean {
   const {title, what, whenWhere, evidence, witnesses} = docket
   const added = steps.flatMap(({kind, words: text}) => (kind === 'added' ? (text ?? []) : []))
-  const against = searchText(docket.against ?? '')
-  // Removing whitespace first lets `searchText` skip its slow cleaning.
-  const written = searchText(
+  const against = buildNormalisedSearchText(docket.against ?? '')
+  // Removing whitespace first lets `buildNormalisedSearchText` skip its slow cleaning.
+  const written = buildNormalisedSearchText(
     [against, title, what, whenWhere, evidence, witnesses, ...added].join('').replace(/\s+/g, ''),
   )
   return (person) =>
@@ -83,7 +83,7 @@ function listComplaintTargets(
   relatives: readonly Relative[],
 ) {
   if (docket.against === null) return []
-  const against = searchText(docket.against)
+  const against = buildNormalisedSearchText(docket.against)
   return [
     ...people.filter(
       (one) => one.holds?.some((desk) => positionPatterns[desk].test(against)) || mentionsFullName(against, one),

@@ -1,7 +1,7 @@
 // The page of a docket: what is next, the complaint, each step, who is accused and who works on it.
 import type {Translate} from '#core'
 import type {FileView} from '#services/files'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {buildStageProgress, optionalFact, type Panel} from '#web'
 import {
@@ -30,7 +30,7 @@ const findStage = (state: DocketState): Stage =>
   stages.findLast((first) => docketStates.indexOf(first) <= docketStates.indexOf(state)) ?? 'received'
 
 /** Builds a docket's progress indicator. Skipped stages are omitted, so that they do not look completed. */
-export function docketStages({docket, steps}: Dossier, lang: Lang, t: Translate) {
+export function buildDocketProgressIndicator({docket, steps}: Dossier, lang: Lang, t: Translate) {
   const days = new Map<Stage, string>([['received', docket.receivedOn]])
   for (const step of steps) {
     const state = docketStateAfterStep(step)
@@ -104,7 +104,7 @@ export function docketPage(
     crumbs: [listCrumb(docket, t), {label: docket.reference, href: null}],
     lead: docket.title,
     badge: docketStateBadge(docket.state, t),
-    stages: docketStages(opened, lang, t),
+    stages: buildDocketProgressIndicator(opened, lang, t),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next).map((link) => ({...link, icon: 'plus'})),
     texts: textColumns.flatMap((name) => optionalFact(t(`docket.field.${name}`), docket[name])),
@@ -138,6 +138,6 @@ export function docketPage(
     ...beside,
     latestSteps: beside.steps.slice(0, maxExpandedSteps),
     earlierSteps: beside.steps.slice(maxExpandedSteps),
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }

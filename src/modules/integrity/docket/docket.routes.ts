@@ -16,12 +16,12 @@ import {subcommitteeStatusSection} from '../resolution/resolution.panel.ts'
 import {findDocketOfAccused} from '../rule-subject/rule-subject.store.ts'
 import {accusedPath} from '../rule-subject/rule-subject.ts'
 import {mergedDocketsSection, similarDocketsSection} from '../screening/joined.page.ts'
-import {buildStepViews, linkReturnedSteps, listAvailableStepLinks} from '../step/step.page.ts'
+import {addResubmissionLinks, buildStepViews, listAvailableStepLinks} from '../step/step.page.ts'
 import {type DocketPanels, docketPage} from './docket.page.ts'
 import {dockets, listDocketStepRows} from './docket.store.ts'
 import {docketPath, docketStepSubject, docketSubject} from './docket.ts'
 import {requireDocket} from './lock.ts'
-import {accusedActions, docketPeopleSection} from './people/people.page.ts'
+import {buildAccusedActionLinks, docketPeopleSection} from './people/people.page.ts'
 import type {DocketPageContext, DocketSection} from './section.ts'
 
 /** Wraps a section of the docket page, so that its panel appears in the named tab. */
@@ -81,7 +81,7 @@ async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
     renderSections({deps, caller, opened, lang, t}),
     loadRecordPanels(deps, caller, {subject: docketSubject, id: docket.id}, lang),
     loadTimeline(deps, caller, docketSubject, docket.id, lang, 5),
-    accusedActions({deps, caller, opened, lang, t}),
+    buildAccusedActionLinks({deps, caller, opened, lang, t}),
   ])
   const steps = await buildStepViews(
     {db: deps.db, actor: caller.actor},
@@ -92,7 +92,7 @@ async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
     t,
   )
   const beside = {
-    ...linkReturnedSteps(listAvailableStepLinks(opened, deps.clock.today(), t), steps.steps),
+    ...addResubmissionLinks(listAvailableStepLinks(opened, deps.clock.today(), t), steps.steps),
     ...steps,
     files,
     sections,

@@ -6,7 +6,7 @@ export const docketSubject = 'Docket'
 export const docketStepSubject = 'DocketStep'
 
 /** Builds the record reference that makes an audit event appear in this docket's history. */
-export const docketRecord = ({id, unitId}: {id: string; unitId: string}) => ({
+export const buildDocketRecordReference = ({id, unitId}: {id: string; unitId: string}) => ({
   subject: docketSubject,
   subjectId: id,
   unitId,

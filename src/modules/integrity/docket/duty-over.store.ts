@@ -17,7 +17,7 @@ const assignedOn = (db: Reader) => sqlBangkokDay(db, sql.ref('docketDuty.recorde
  * office, or a case officer's HR role has expired. An investigator who moves within the province stays until replaced
  * by an order.
  */
-export const expiredDutyCondition = (db: Reader, day: Day): Expression<SqlBool> =>
+export const expiredAssignmentCondition = (db: Reader, day: Day): Expression<SqlBool> =>
   sql`(coalesce(docket_duty.until_on, ${day}) < ${day}
     or exists (select 1 from official where official.id = docket_duty.official_id and official.status = ${leftService})
     or (docket_duty.duty <> 'investigator'

@@ -1,8 +1,8 @@
 import {approverOffices, type Reader} from '#core'
 import {findRootUnitId} from '#modules/compliance'
-import {officeHolders} from '#modules/personnel'
+import {listOfficeHoldersFromRegister} from '#modules/personnel'
 import {listMandateHolderIds, selectRoleHolders} from '#services/accounts'
-import {initialOverseerRoles, listAccountsWithUncheckedRole} from '#services/alerts'
+import {initialOverseerRoles, listAccountsWithUnverifiedRole} from '#services/alerts'
 import type {Day} from '#thai'
 import {type DocketOfficeHolder, isSameDocketPerson} from './concern.ts'
 import {caseManagerRoles} from './docket.ts'
@@ -40,7 +40,7 @@ export async function listOfficeHolderAccounts(db: Reader, day: Day): Promise<Do
   // Ignore a role that was granted during initial setup and has not been verified. The account may be a test account,
   // and must not become a docket's case manager.
   const hasFirstOverseer = deskHolders.some(({role}) => initialOverseerRoles.includes(role))
-  const unchecked = hasFirstOverseer ? await listAccountsWithUncheckedRole(db) : []
+  const unchecked = hasFirstOverseer ? await listAccountsWithUnverifiedRole(db) : []
   return accounts.map((account) => {
     const roles = caseManagerRoles.filter((desk) =>
       deskHolders.some(({accountId, role}) => accountId === account.accountId && role === desk),
@@ -64,7 +64,12 @@ export async function listRegisteredOfficeHolders(
   const unitId = (await findRootUnitId(db)) ?? ''
   const found: DocketOfficeHolder[] = []
   for (const office of sought)
-    for (const {officialId, name, mandate} of await officeHolders(db, {office, unitId, from: day, to: day}))
+    for (const {officialId, name, mandate} of await listOfficeHoldersFromRegister(db, {
+      office,
+      unitId,
+      from: day,
+      to: day,
+    }))
       found.push({officialId, name, accountId: null, holds: mandate ? [] : [office], roles: []})
   return found
 }

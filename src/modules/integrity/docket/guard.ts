@@ -101,7 +101,7 @@ type Assignee = Pick<PersonReference, 'officialId' | 'name'> &
  * Assigns a person to a docket, unless they already have that assignment. The caller must first check that the docket
  * does not concern them.
  */
-export async function assignDocketDuty(tx: Tx, dossier: Dossier, person: Assignee, duty: DocketDutyTable['duty']) {
+export async function assignPersonToDocket(tx: Tx, dossier: Dossier, person: Assignee, duty: DocketDutyTable['duty']) {
   const {officialId, name, untilOn = null, letter = null} = person
   const accountId = await resolveAccountId(tx, person)
   if (
@@ -115,7 +115,12 @@ export async function assignDocketDuty(tx: Tx, dossier: Dossier, person: Assigne
   await invalidateAllAbilities(tx)
 }
 
-export async function endDocketDuty(tx: Tx, {docket}: Dossier, duty: DocketDutyTable, reason?: string): Promise<void> {
+export async function endDocketAssignment(
+  tx: Tx,
+  {docket}: Dossier,
+  duty: DocketDutyTable,
+  reason?: string,
+): Promise<void> {
   await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {
     unitId: docket.unitId,
     ...(reason && {reason}),

@@ -1,4 +1,4 @@
-import {defineStepKind, possibleStepIf} from '../step/step.ts'
+import {defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 
 /** The step for an entry in a docket's case diary. */
 export const caseDiaryStep = defineStepKind({
@@ -6,7 +6,7 @@ export const caseDiaryStep = defineStepKind({
   area: 'docket',
   about: 'docket',
   by: 'inquire',
-  when: () => possibleStepIf(true),
+  when: () => markStepAsOptionalIf(true),
   words: 'required',
   files: 'optional',
   details: () => ({}),

@@ -12,7 +12,7 @@ export const raiseDocketAlert = async (tx: Tx, {docket}: Pick<Dossier, 'docket'>
   dockets.tell(tx, docket, 'alerted', {alert})
 
 /** Raises an alert for a step that ends the case against an accused without anyone's signature. */
-export const alertUnsignedEnding = (tx: Tx, dossier: Dossier, {kind}: {kind: string}) =>
+export const alertCaseEndedWithoutSignature = (tx: Tx, dossier: Dossier, {kind}: {kind: string}) =>
   raiseDocketAlert(tx, dossier, {key: 'dockets.alert.ended', values: {step: {key: `docket.step.${kind}`}}})
 
 /**
@@ -40,7 +40,7 @@ export async function requireAlertReviewer(tx: Tx, dossier: Dossier, problem: st
  * those alerts is therefore rejected if it is done by hand, or if something still awaits review.
  * @throws Refusal conflict
  */
-export async function alertNewBars(tx: Tx, before: Dossier, {byHand = false} = {}): Promise<void> {
+export async function raiseAlertsForNewAccessBars(tx: Tx, before: Dossier, {byHand = false} = {}): Promise<void> {
   const after = await lockDocket(tx, before.docket.id)
   if (tx.actor.kind !== 'account' || after.bars.length === before.bars.length) return
   const barred = (await listDocketOfficeHolders(tx.db, tx.today)).filter(

@@ -27,7 +27,7 @@ function nextReaders(watchers: DocketOfficeHolder[]): [first: DocketOfficeHolder
  * Returns the message key of the public page's warning if no one would read a complaint, or null. It depends only on
  * accounts, never on any docket.
  */
-export async function findMissingReaderWarning(db: Reader, today: Day): Promise<string | null> {
+export async function findNoCaseManagerWarning(db: Reader, today: Day): Promise<string | null> {
   const [first, second] = nextReaders(await listOfficeHolderAccounts(db, today))
   if (!hasAnySignedIn(first)) return 'publicReport.elsewhere.noReader'
   return hasAnySignedIn(second) ? null : 'publicReport.elsewhere.noSecondReader'

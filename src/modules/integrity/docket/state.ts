@@ -53,8 +53,10 @@ const filterByKind = <K extends DocketStepName>(steps: readonly DocketStep[], ki
   steps.filter(({kind}) => kinds.includes(kind as K)) as DocketStep<K>[]
 
 /** Lists the steps of these types, including those from before the proceedings were restarted. */
-export const listStepsEver = <K extends DocketStepName>(whose: ProceedingsView, ...kinds: K[]): DocketStep<K>[] =>
-  filterByKind(listApplicableSteps(whose), kinds)
+export const listStepsAcrossRestarts = <K extends DocketStepName>(
+  whose: ProceedingsView,
+  ...kinds: K[]
+): DocketStep<K>[] => filterByKind(listApplicableSteps(whose), kinds)
 
 /** Lists the steps of these types in the current proceedings, that is, since the last restart. */
 export function listCurrentSteps<K extends DocketStepName>(whose: ProceedingsView, ...kinds: K[]): DocketStep<K>[] {
@@ -103,7 +105,7 @@ function replaySteps(steps: readonly DocketStep[], proposed: readonly DocketStep
 }
 
 /** Whether an investigation or inquiry has been ordered and its report is still outstanding. */
-export function isCommitteeAtWork(whose: ProceedingsView): boolean {
+export function isInquiryReportPending(whose: ProceedingsView): boolean {
   const ends = ['fact-finding-reported', 'inquiry-reported', 'grounds-decided', 'finding-received', 'manifest'] as const
   const latest = findLastStep(whose, 'fact-finding-ordered', 'inquiry-ordered', 'inquiry-resumed', ...ends)
   return latest !== undefined && !ends.some((kind) => kind === latest.kind)
@@ -111,7 +113,7 @@ export function isCommitteeAtWork(whose: ProceedingsView): boolean {
 
 /** Whether the accused has transferred to another disciplinary authority. */
 export const hasAccusedTransferred = (whose: ProceedingsView): boolean =>
-  listStepsEver(whose, 'accused-moved').at(-1)?.details.stillOurs === false
+  listStepsAcrossRestarts(whose, 'accused-moved').at(-1)?.details.stillOurs === false
 
 const isAboutWholeDocket = (step: DocketStep) =>
   step.accusedId === null && !(step.kind === 'sent-on' && step.details.accusedIds)
@@ -120,7 +122,7 @@ export function deriveProceedingsState(whose: ProceedingsView): DocketState {
   if (!whose.who) return replaySteps(whose.steps.filter(isAboutWholeDocket), whose.proposed)
   const state = replaySteps(listApplicableSteps(whose), whose.proposed)
   // After a transfer, the existing committee finishes its work and the new disciplinary authority decides (DP-24).
-  return isUndecidedCase(state) && hasAccusedTransferred(whose) && !isCommitteeAtWork(whose) ? 'to-send-on' : state
+  return isUndecidedCase(state) && hasAccusedTransferred(whose) && !isInquiryReportPending(whose) ? 'to-send-on' : state
 }
 
 /** Lists the state of each accused, or only the docket's own state if it has no accused. */

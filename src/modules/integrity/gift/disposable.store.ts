@@ -2,7 +2,7 @@
 
 import type {Reader} from '#core'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {defineDeletingDisposable, wipeServiceData} from '#services/disposal'
+import {defineDisposalByDeletion, wipeServiceData} from '#services/disposal'
 import {bangkokDay, fiscalYearOf} from '#thai'
 import {giftSubject} from './gift.ts'
 import {giftsRuleSubject} from './rule-subject.ts'
@@ -17,7 +17,7 @@ async function findWithdrawalDate(db: Reader, subjectId: string) {
   return event ? bangkokDay(event.at) : null
 }
 
-export const disposableGifts = defineDeletingDisposable('gift', {
+export const disposableGifts = defineDisposalByDeletion('gift', {
   subject: giftSubject,
   async endedOn({id, state, reportedOn, decidedOn, settledOn}, db) {
     if (state !== 'closed' && state !== 'withdrawn') return null

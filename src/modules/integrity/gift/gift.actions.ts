@@ -3,12 +3,12 @@ import {conflict, invalid, invalidField, notFound, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {loadOfficialPositionsOnDate, provinceOfUnit} from '#modules/personnel'
 import {
-  buildOfficeAuthority,
-  correctEarlierApproval,
-  createApprovalAuthority,
+  buildSigningPolicyForOffices,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   formatOfficePosition,
   loadOfficeNames,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
@@ -16,7 +16,7 @@ import {
   listPaperEntries,
   markFromPaper,
   noteSignature,
-  type PaperAct,
+  type OnPaperHandler,
   removeScans,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -114,7 +114,12 @@ const changeDefinitions = {
   withdrawal: {action: 'report', isOpen: isGiftEditable},
 } satisfies Record<string, IntegrityRecordChange<GiftTable, 'Gift'>>
 
-export const giftChanges = {subject: giftSubject, words: 'gift', address: giftPath, all: changeDefinitions} as const
+export const giftActionDefinitions = {
+  subject: giftSubject,
+  words: 'gift',
+  address: giftPath,
+  all: changeDefinitions,
+} as const
 
 const lockGiftForChange = async (tx: Tx, name: keyof typeof changeDefinitions, id: string, version: number) =>
   requireChangeAvailable<GiftTable>(
@@ -157,7 +162,7 @@ export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, 
   await attachGiftFiles(tx, gift, files)
 }
 
-export async function settleGift(
+export async function recordGiftReturnOrHandover(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -301,7 +306,7 @@ export async function recordGiftReport(
   return id
 }
 
-export const giftReportPaperAct: PaperAct = {
+export const giftReportOnPaperHandler: OnPaperHandler = {
   label: 'gift.one',
   subject: giftSubject,
   async mayKeep(db, ability, {subjectId}) {
@@ -329,23 +334,23 @@ export const giftReportPaperAct: PaperAct = {
  * Handles a ruling on a gift that was signed on paper and entered later. No one in the province may rule on a gift that
  * the governor received.
  */
-export const giftRulingPaperAct: PaperAct = {
+export const giftRulingOnPaperHandler: OnPaperHandler = {
   label: 'gift.field.ruling',
   subject: giftSubject,
   async power(typing, {subjectId, unitId}) {
     const {reporter: name, accountId, officialId, ofGovernor, ruling} = await giftById(typing.db, subjectId)
     return {
-      ...buildOfficeAuthority(typing, {offices: ofGovernor ? [] : ['governor'], unitId, matter: 'gift-ruled'}),
+      ...buildSigningPolicyForOffices(typing, {offices: ofGovernor ? [] : ['governor'], unitId, matter: 'gift-ruled'}),
       concerned: [{name, accountId, officialId}],
       facts: ruling ? [{label: 'gift.field.ruling', value: {key: `gift.ruling.${ruling}`}}] : [],
     }
   },
 }
 
-export const giftPolicyPaperAct: PaperAct = {
+export const giftPolicyOnPaperHandler: OnPaperHandler = {
   label: 'giftPolicy.state.declared',
   subject: giftPolicySubject,
-  power: createApprovalAuthority(giftPolicyDocumentType),
+  power: createApprovalSigningPolicyLoader(giftPolicyDocumentType),
   mayKeep: async (_, ability, {unitId}) => can(ability, 'propose', giftPolicySubject, {unitId}),
   async correct(tx, entry, facts, deps) {
     const policy = await giftPolicies.locked(tx, entry.subjectId, null)
@@ -353,11 +358,11 @@ export const giftPolicyPaperAct: PaperAct = {
     if (problems.length > 0) throw invalid(problems)
     const signature = JSON.stringify(readSignatureLines(policy.signature ?? '[]').with(0, `(${facts.signer})`))
     await giftPolicies.change(tx, policy, {declaredOn: facts.doneOn, signature})
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await correctPriorPaperApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     const policy = await giftPolicies.locked(tx, entry.subjectId, null)
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
     await giftPolicies.change(tx, policy, {state: 'draft', declaredOn: null, signature: null}, 'changed', {reason})
   },
 }

@@ -3,8 +3,8 @@ import {wordingPath} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {listPage, type PageReader, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
-import {buildFieldFactRows, listAvailableChangeLinks} from '../record-changes.ts'
-import {giftChanges} from './gift.actions.ts'
+import {buildLabelledFieldRows, listAvailableChangeLinks} from '../record-changes.ts'
+import {giftActionDefinitions} from './gift.actions.ts'
 import {
   giftName,
   giftPath,
@@ -12,7 +12,7 @@ import {
   giftReportName,
   giftSubject,
   giftsPath,
-  missingParticulars,
+  listMissingGiftReportDetails,
   parseGiftItems,
 } from './gift.ts'
 import {isGiftEditable} from './stage.ts'
@@ -98,7 +98,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     outcome,
     settledWords: settledText,
   } = gift
-  const links = listAvailableChangeLinks(giftChanges, gift, ability, t)
+  const links = listAvailableChangeLinks(giftActionDefinitions, gift, ability, t)
   const main = links.find(({name}) => !['withdrawal', 'correction', 'completeness'].includes(name)) ?? null
   const corrects = isGiftEditable(gift) && can(ability, 'report', giftSubject, gift)
   return {
@@ -119,20 +119,20 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     ],
     items: parseGiftItems(gift).map((item) => ({...item, kind: t(`gift.kind.${item.kind}`)})),
     amount: gift.amount,
-    facts: buildFieldFactRows(
+    facts: buildLabelledFieldRows(
       'gift',
       {
         ...{reporter, post, agency, reportedOn: day(gift.reportedOn), receiver, relation, knownOn: day(gift.knownOn)},
         ...{giver, giverIs: t(`gift.giverIs.${gift.giverIs}`), agencyId: giversAgency, giverAddress},
         ...{receivedOn: day(gift.receivedOn), occasion},
-        itemsMissing: missingParticulars(gift)
+        itemsMissing: listMissingGiftReportDetails(gift)
           .map((name) => t(`gift.particular.${name}`))
           .join(', '),
         completedOn: day(gift.completedOn),
       },
       t,
     ),
-    course: buildFieldFactRows(
+    course: buildLabelledFieldRows(
       'gift',
       {
         ...{sentUpTo, sentUpLetter, sentUpOn: day(gift.sentUpOn)},

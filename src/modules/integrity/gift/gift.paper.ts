@@ -6,17 +6,17 @@ import {
   type DocumentBody,
   documentCell,
   findOfficeHolderName,
+  findSignerTitleLines,
   formatOfficePosition,
   formatSignerNameLine,
   loadOfficeNames,
   numericCell,
-  signerPostLines,
 } from '#services/approvals'
 import {
+  buildBodyFromStandardWording,
   type DocumentTemplate,
   type EditableDocument,
-  rewordedBody,
-  shippedBody,
+  loadBodyWithCustomWording,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
@@ -44,7 +44,7 @@ function buildDefaultBody(gift: GiftTable) {
       [documentCell('รวม'), documentCell(''), numericCell(formatBaht(gift.amount))],
     ],
   }
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: giftReportName,
     unitId: gift.unitId,
     shipped: `
@@ -74,7 +74,7 @@ function buildDefaultBody(gift: GiftTable) {
 async function giftReportBody(db: Reader, gift: GiftTable): Promise<DocumentBody> {
   const {document, wording} = buildDefaultBody(gift)
   if (gift.accountId === null) return document
-  return (await rewordedBody(db, wording, gift.id, {firstEditionId: gift.id})) ?? document
+  return (await loadBodyWithCustomWording(db, wording, gift.id, {firstEditionId: gift.id})) ?? document
 }
 
 export const editableGiftReport: EditableDocument = {
@@ -110,7 +110,7 @@ async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, add
     ]
     return {decider, deciderSignature: decider}
   }
-  const post = await signerPostLines(deps, db, name, ['governor', 'deputy-governor'], {unitId, day})
+  const post = await findSignerTitleLines(deps, db, name, ['governor', 'deputy-governor'], {unitId, day})
   return {
     decider: [`(${name})`, formatLongThaiDate(day)],
     deciderSignature: [`(${name})`, ...post, formatLongThaiDate(day)],

@@ -3,11 +3,11 @@ import {conflict, forbidden, notFound, type Problem} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {loadOfficeNames} from '#services/approvals'
 import {countDeletedInYear, findFirstYearWithDeletions, showDeletedRecord} from '#services/disposal'
-import {duplicateNumberQuestions, showIssuedDocument} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, showIssuedDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, loadSignerNotes, offerSigners, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, createSignerSuggestions, loadSignerNotes, wrongScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf, isSameFullName} from '#thai'
 import {
   buildTranslatedOptions,
@@ -26,8 +26,8 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
-import {requireChangeAvailable, validateRecordedActDate} from '../record-changes.ts'
+import {buildFieldError} from '#web/fields'
+import {requireChangeAvailable, validatePastActionDate} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
@@ -40,7 +40,7 @@ import {
   giftPath,
   giftSubject,
   giftsPath,
-  missingParticulars,
+  listMissingGiftReportDetails,
   parseGiftItems,
 } from './gift.ts'
 import {loadGiftLaw} from './law.ts'
@@ -49,7 +49,7 @@ import type {GiftOutcome, GiftTable} from './tables.ts'
 
 const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
 
-const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [problemAt(field, key)] : [])
+const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [buildFieldError(field, key)] : [])
 
 function validateGiftReport(input: Partial<fields.GiftReportInput>, today: Day): Problem[] {
   const {firstItem = [], furtherItems = [], receiver, relation, knownOn, receivedOn} = input
@@ -60,8 +60,8 @@ function validateGiftReport(input: Partial<fields.GiftReportInput>, today: Day):
       ...problemIf(what === null, `what${key}`),
       ...problemIf(value === null, `value${key}`),
     ]),
-    ...validateRecordedActDate('receivedOn', receivedOn, today),
-    ...validateRecordedActDate('knownOn', knownOn, today, receivedOn),
+    ...validatePastActionDate('receivedOn', receivedOn, today),
+    ...validatePastActionDate('knownOn', knownOn, today, receivedOn),
     ...problemIf(receiver && relation === null, 'relation'),
     ...problemIf(receiver === null && (relation || knownOn), 'receiver'),
   ]
@@ -133,7 +133,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     lead: ({reporter}) => ({reporter}),
     check: ({doneOn, ...input}) => [
       ...validateGiftReport(input, clock.today()),
-      ...validateRecordedActDate('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
+      ...validatePastActionDate('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
     ],
     run: (tx, {officialId}, input) => act.recordGiftReport(tx, deps, officialId, input),
     redirect: giftPath,
@@ -176,10 +176,10 @@ const listAllowedSettlements = ({ruling}: GiftTable): GiftOutcome[] =>
 function giftChangeRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const form = formGroup(router, deps, {messages: 'gift', above: giftCrumbs})
-  const change = (name: keyof typeof act.giftChanges.all) => ({
+  const change = (name: keyof typeof act.giftActionDefinitions.all) => ({
     path: `${giftPath(':id')}/${name}`,
-    load: loadById(deps, gifts, act.giftChanges.all[name].action),
-    requireOpen: (gift: GiftTable) => requireChangeAvailable<GiftTable>(act.giftChanges.all[name], gift),
+    load: loadById(deps, gifts, act.giftActionDefinitions.all[name].action),
+    requireOpen: (gift: GiftTable) => requireChangeAvailable<GiftTable>(act.giftActionDefinitions.all[name], gift),
     version: ({version}: GiftTable) => version,
     page: ({reporter, giver, amount, items}: GiftTable, t: Translate) => ({
       lead: `${t('gift.about', {reporter, giver, amount, what: giftName({items})})} · ${t(`gift.form.${name}.lead`)}`,
@@ -199,7 +199,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   }
   async function rulingProblems({ruling}: {ruling?: GiftOutcome}, gift: GiftTable): Promise<Problem[]> {
     const {possible, why, values} = await rulings(gift)
-    return why && ruling && !possible.includes(ruling) ? [problemAt('ruling', why, values)] : []
+    return why && ruling && !possible.includes(ruling) ? [buildFieldError('ruling', why, values)] : []
   }
   form('decision', {
     ...change('decision'),
@@ -215,8 +215,8 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     suggest: () => ({sentUpOn: clock.today()}),
     check: ({sentUpOn}, {reportedOn, decidedOn}) =>
       sentUpOn && decidedOn && sentUpOn > decidedOn
-        ? [problemAt('sentUpOn', 'gift.problem.tooLate', {day: decidedOn})]
-        : validateRecordedActDate('sentUpOn', sentUpOn, clock.today(), reportedOn),
+        ? [buildFieldError('sentUpOn', 'gift.problem.tooLate', {day: decidedOn})]
+        : validatePastActionDate('sentUpOn', sentUpOn, clock.today(), reportedOn),
     run: (tx, {id}, input, {version}) => act.sendGiftReportToMinistry(tx, deps, id, {...input, version}),
   })
   form('paper-decision', {
@@ -224,17 +224,17 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     fields: fields.paperRulingFields,
     adapt: ({sentUpLetter}) => ({...(sentUpLetter !== null && {letter: null})}),
     questions: ({id, reportedOn}, {letter}) =>
-      duplicateNumberQuestions(db, letter, reportedOn, {kind: giftMemorandum.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(db, letter, reportedOn, {kind: giftMemorandum.name, subjectId: id}),
     widgets: async (gift, t, ctx) => ({
       ...(await rulingWidgets(gift, t)),
-      decidedByName: (await offerSigners(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
+      decidedByName: (await createSignerSuggestions(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
     }),
     async check({decidedByName: name, decidedOn, ...input}, gift) {
       const isOwn = name && (isSameFullName(name, gift.reporter) || name === gift.reporter || name === gift.post)
       return [
         ...(await rulingProblems(input, gift)),
         ...problemIf(isOwn, 'decidedByName', 'gift.problem.ownGift'),
-        ...validateRecordedActDate('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
+        ...validatePastActionDate('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
       ]
     },
     run: (tx, {id}, input, {version}) => act.recordGiftRulingFromPaper(tx, deps, id, {...input, version}),
@@ -252,18 +252,18 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     suggest: () => ({settledOn: clock.today()}),
     check: ({outcome, settledOn, settledWords}, gift) => [
       ...problemIf(outcome && !listAllowedSettlements(gift).includes(outcome), 'outcome', 'gift.ordered.handed-over'),
-      ...validateRecordedActDate('settledOn', settledOn, clock.today(), gift.receivedOn),
+      ...validatePastActionDate('settledOn', settledOn, clock.today(), gift.receivedOn),
       ...problemIf(outcome === 'handed-over' && settledWords === null, 'settledWords', 'gift.help.settledWords'),
     ],
-    run: (tx, {id}, input, {version}) => act.settleGift(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.recordGiftReturnOrHandover(tx, deps, id, {...input, version}),
   })
   form('completeness', {
     ...change('completeness'),
     fields: fields.giftCompletenessFields,
-    values: (gift) => ({itemsMissing: missingParticulars(gift), completedOn: gift.completedOn}),
+    values: (gift) => ({itemsMissing: listMissingGiftReportDetails(gift), completedOn: gift.completedOn}),
     check: ({itemsMissing, completedOn}, {reportedOn}) => [
       ...problemIf(completedOn && itemsMissing?.length === 0, 'itemsMissing', 'form.choiceRequired'),
-      ...validateRecordedActDate('completedOn', completedOn, clock.today(), reportedOn),
+      ...validatePastActionDate('completedOn', completedOn, clock.today(), reportedOn),
     ],
     run: (tx, {id}, input, {version}) => act.recordGiftReportCompleteness(tx, id, {...input, version}),
   })
@@ -310,7 +310,7 @@ async function loadGifts(ctx: Ctx, deps: Deps) {
   const year = years.find((each) => each === Number(parseQueryParams(ctx).year)) ?? now
   const rows = await listVisibleGifts(deps.db, reader.ability, year)
   const deleted = await countDeletedInYear(deps.db, giftSubject, (await findRootUnitId(deps.db)) ?? '', year)
-  const list = await arrangeList(ctx, giftListSource(rows, reader.t))
+  const list = await applyListSortAndGrouping(ctx, giftListSource(rows, reader.t))
   const page = giftsPage(list.rows ?? rows, {year, years, deleted}, reader)
   return list.complete({...page, years: list.keptIn(page.years)})
 }

@@ -16,7 +16,7 @@ import {
   giftPath,
   giftPolicySubject,
   giftSubject,
-  missingParticulars,
+  listMissingGiftReportDetails,
   parseGiftItems,
   policyPath,
 } from './gift.ts'
@@ -29,7 +29,7 @@ export const gifts = entity('gift', {
   say: {
     items: (items) => parseGiftItems({items}).map(({what, value}) => `${what} ${formatBaht(value)} บาท`),
     itemsMissing: (itemsMissing) =>
-      missingParticulars({itemsMissing}).map((name) => translator('th')(`gift.particular.${name}`)),
+      listMissingGiftReportDetails({itemsMissing}).map((name) => translator('th')(`gift.particular.${name}`)),
     ofGovernor: (is) => is === 1,
   },
   unlogged: ['accountId', 'officialId', 'state'],

@@ -3,7 +3,7 @@
 import type {Actor, DefineAbilities} from '#core'
 import {readJson} from '#lib'
 import {isSingleRecordRole} from '#services/accounts'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import type {GiftTable} from './tables.ts'
 
 export const giftSubject = 'Gift'
@@ -35,7 +35,7 @@ export const giftItemKinds = [
 /** The particulars that a report must state (GF-03). */
 export const giftReportParticulars = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
 
-export const missingParticulars = ({itemsMissing}: Pick<GiftTable, 'itemsMissing'>): string[] =>
+export const listMissingGiftReportDetails = ({itemsMissing}: Pick<GiftTable, 'itemsMissing'>): string[] =>
   readJson(itemsMissing ?? '[]')
 
 export const isGiftReportIncomplete = ({itemsMissing, completedOn}: GiftTable): boolean =>
@@ -85,7 +85,7 @@ export const giftAbilities: DefineAbilities = ({actor, allow, forbid, provinces,
 
   allow('read', giftPolicySubject, {state: 'declared'})
   allow(['read', 'inspect', 'propose'], giftPolicySubject, ofHr)
-  allow(proposerActions, 'Decision', {...ofHr, matter: giftPolicyDocumentType})
+  allow(approvalSubmitterPermissions, 'Decision', {...ofHr, matter: giftPolicyDocumentType})
   allow(['read', 'inspect'], giftPolicySubject, {
     unitId: {$in: [...provinces('governor', 'head-of-office'), ...acting]},
   })

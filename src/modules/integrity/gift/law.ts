@@ -10,7 +10,7 @@ const ruleParameters = {
   giveUpDays: {rule: rules.giveUp, name: 'days'},
 }
 
-export const postChangeDeadlines = (deps: Deps, db: Reader) => loadRuleDeadlines(deps, db, rules)
+export const loadPositionChangeDeadlines = (deps: Deps, db: Reader) => loadRuleDeadlines(deps, db, rules)
 
 /**
  * Returns a function that reads a legal limit on gifts or interests, such as an amount or number of days, as in force

@@ -11,8 +11,8 @@ import {
 import {markFromPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import type {Input} from '#web'
-import {problemAt} from '#web/fields'
-import {validateRecordedActDate} from '../record-changes.ts'
+import {buildFieldError} from '#web/fields'
+import {validatePastActionDate} from '../record-changes.ts'
 import {giftPolicies, listGiftPolicies} from './gift.store.ts'
 import {giftPolicyDocumentType, giftPolicySubject} from './gift.ts'
 
@@ -37,8 +37,8 @@ export function validateGiftPolicyDate(
 ): Problem[] {
   const isOtherYear = fiscalYear && doneOn && !listDeclarablePolicyYears(doneOn).includes(String(fiscalYear))
   return isOtherYear
-    ? [problemAt('doneOn', 'giftPolicy.otherYear', {year: fiscalYear})]
-    : validateRecordedActDate('doneOn', doneOn, today)
+    ? [buildFieldError('doneOn', 'giftPolicy.otherYear', {year: fiscalYear})]
+    : validatePastActionDate('doneOn', doneOn, today)
 }
 
 /**

@@ -8,7 +8,12 @@ import {
   linesToBlocks,
   loadOfficeNames,
 } from '#services/approvals'
-import {type DocumentTemplate, type RequireAuthor, readSignatureLines, shippedBody} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  type RequireAuthor,
+  readSignatureLines,
+} from '#services/documents'
 import {formatDay} from '#thai'
 import {giftPolicies, giftPolicyById} from './gift.store.ts'
 import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, policyPath} from './gift.ts'
@@ -77,7 +82,7 @@ export const giftPolicyApproval: ApprovalKind = {
     const policy = await giftPolicyById(db, id)
     if (!policy) return null
     const title = giftPolicyTitle(policy.fiscalYear)
-    const body = shippedBody({
+    const body = buildBodyFromStandardWording({
       kind: 'gift-policy-request',
       unitId: policy.unitId,
       shipped: `

@@ -8,8 +8,8 @@ import {
   proposedOnField,
   requestDocumentName,
 } from '#services/approvals'
-import {draftCallout, showIssuedDocument} from '#services/documents'
-import {listPaperEntries, offerSigners} from '#services/from-paper'
+import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
+import {createSignerSuggestions, listPaperEntries} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
@@ -90,7 +90,7 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
     path: policyPath('from-paper'),
     fields: {fiscalYear: yearField([]), words: field.textarea(8000, {rows: 12}), ...paperApprovalFields},
     adapt: () => ({fiscalYear: yearField([String(fiscalYearOf(deps.clock.today()) - 1), ...years()])}),
-    widgets: (unitId, t, ctx) => offerSigners(deps, 'gift-policy-declared')({unitId}, t, ctx),
+    widgets: (unitId, t, ctx) => createSignerSuggestions(deps, 'gift-policy-declared')({unitId}, t, ctx),
     values: async (unitId) => ({
       fiscalYear: years()[0],
       words: (await listGiftPolicies(deps.db, unitId))[0]?.words ?? defaultGiftPolicyText,
@@ -115,7 +115,7 @@ async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const name = t('giftPolicy.year', {year})
-  const callout = draftCallout(t, requestDocumentName(giftPolicyDocumentType), id, `${policyPath(id)}/print`)
+  const callout = buildDraftLinksNotice(t, requestDocumentName(giftPolicyDocumentType), id, `${policyPath(id)}/print`)
   callout.items.push({text: t('giftPolicy.add'), href: `${giftPoliciesPath}/new?draft=${id}`})
   show(ctx, deps, 'integrity/gift/policy', {
     title: `${t('giftPolicy.one')} ${name}`,

@@ -1,7 +1,7 @@
 import {type Action, can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {listPaperEntries, paperEntryPath} from '#services/from-paper'
-import {giftChanges, listWithdrawableGiftSteps} from './gift.actions.ts'
+import {giftActionDefinitions, listWithdrawableGiftSteps} from './gift.actions.ts'
 import {gifts} from './gift.store.ts'
 import {giftPath, giftSubject, isGiftReportIncomplete} from './gift.ts'
 
@@ -9,11 +9,11 @@ import {giftPath, giftSubject, isGiftReportIncomplete} from './gift.ts'
  * Finds the form on which a user can fix a gift report's breach of a compliance rule. The form either records the
  * outstanding action or corrects the date of an action recorded as late.
  */
-export async function findGiftResolvingForm(
+export async function findFormToFixGiftBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {db} = context.deps
   const {ability} = context.caller
   const path = giftPath(id)
@@ -23,8 +23,8 @@ export async function findGiftResolvingForm(
   if (isGiftReportIncomplete(gift)) return offer(`${path}/completeness`, 'record')
   if (!context.isPast) {
     const open = (['decision', 'sending', 'paper-decision', 'settlement'] as const)
-      .filter((name) => giftChanges.all[name].isOpen(gift))
-      .map((name) => offer(`${path}/${name}`, giftChanges.all[name].action))
+      .filter((name) => giftActionDefinitions.all[name].isOpen(gift))
+      .map((name) => offer(`${path}/${name}`, giftActionDefinitions.all[name].action))
     return open.find(({isAllowed}) => isAllowed) ?? {href: path, isAllowed: false}
   }
   if (fact !== 'reportedOn') {

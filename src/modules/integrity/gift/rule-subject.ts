@@ -7,7 +7,7 @@ import {
   giftReportParticulars,
   giftSubject,
   isGiftReportIncomplete,
-  missingParticulars,
+  listMissingGiftReportDetails,
 } from './gift.ts'
 
 const defineFact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({
@@ -44,7 +44,7 @@ export const giftsRuleSubject: RuleSubject = {
   record: giftSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: async (id, fact, context) => (await import('./resolving-forms.ts')).findGiftResolvingForm(id, fact, context),
+  mend: async (id, fact, context) => (await import('./resolving-forms.ts')).findFormToFixGiftBreach(id, fact, context),
   mayMend: (ability, record) => can(ability, 'settle', giftSubject, record),
   async facts({db}, which, on) {
     const all = selectUnwithdrawnGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
@@ -60,7 +60,7 @@ export const giftsRuleSubject: RuleSubject = {
         // If the report lacked required details, the reporting deadline is checked against the date on which they were
         // supplied.
         reportedOn: gift.completedOn ?? gift.reportedOn,
-        itemsMissing: isGiftReportIncomplete(gift) ? missingParticulars(gift) : [],
+        itemsMissing: isGiftReportIncomplete(gift) ? listMissingGiftReportDetails(gift) : [],
         returnOrderedOn: gift.ruling === 'kept' ? null : gift.decidedOn,
         returnedOrHandedOverOn: gift.outcome === 'kept' ? null : gift.settledOn,
       },

@@ -7,7 +7,7 @@ import {listInterestsOfOfficials, listOpenPostChanges} from '../interest/interes
 import {awaitsDeclaration, listInterestsToGiveUp, postChangePath, postChangeSubject} from '../interest/interest.ts'
 import {listOpenGifts} from './gift.store.ts'
 import {giftName, giftPath, giftSubject} from './gift.ts'
-import {postChangeDeadlines} from './law.ts'
+import {loadPositionChangeDeadlines} from './law.ts'
 
 export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
   const {db} = deps
@@ -38,7 +38,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
   if (changes.length === 0) return tasks
   const own = changes.find(({officialId}) => officialId === actor.officialId)
   const [law, interests] = await Promise.all([
-    postChangeDeadlines(deps, db),
+    loadPositionChangeDeadlines(deps, db),
     own ? listInterestsOfOfficials(db, [own.officialId]) : [],
   ])
   for (const change of changes) {

@@ -11,7 +11,7 @@ import {docketSubject} from '../docket/docket.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
 import {
   addDocketBar,
-  assignDocketDuty,
+  assignPersonToDocket,
   isBarredFromDocket,
   isSameDocketPerson,
   refreshDocketAccess,
@@ -100,7 +100,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body
   const {accountId, officialId, name} = tx.actor
   const isFree = !isBarredFromDocket(dossier, {accountId, officialId, name})
   if (isFree && !can(tx.ability, 'edit', docketSubject, dossier.docket))
-    await assignDocketDuty(tx, dossier, {accountId, officialId, name}, 'officer')
+    await assignPersonToDocket(tx, dossier, {accountId, officialId, name}, 'officer')
 
   const {dueOn} = await loadRuleDeadlines(deps, tx.db, {filing: disciplineParameters.grievanceDays.rule})
   const timely = checkFilingTimeliness(dueOn('filing', {causeKnownOn, filedOn: receivedOn}), receivedOn)

@@ -5,8 +5,8 @@ import {type DocketStepDetails, grievanceCauses} from '../docket/details.ts'
 import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {buildParagraphBlocks} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, nextStepIf} from '../step/step.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsNextIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 export const newGrievancePath = '/integrity/grievances/new'
@@ -41,7 +41,7 @@ const isOpenForStep = (now: DocketSnapshot, kind: string) =>
 
 function buildGrievanceFacts(now: DocketSnapshot) {
   const {aggrieved, causeKnownOn} = getFilingDetails(now)
-  return buildStepFactsBlock({
+  return buildStepLabelledValuesBlock({
     ผู้ร้องทุกข์: aggrieved?.name,
     ผู้เป็นเหตุแห่งการร้องทุกข์: now.docket.against,
     เรื่อง: now.docket.title,
@@ -85,7 +85,7 @@ export const grievanceDecidedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'grievance-decided',
   signed: true,
-  when: (now) => nextStepIf(isOpenForStep(now, 'grievance-decided') && getGrievanceDecider(now) === 'governor'),
+  when: (now) => markStepAsNextIf(isOpenForStep(now, 'grievance-decided') && getGrievanceDecider(now) === 'governor'),
   words: 'required',
   own: ['words'],
   asks: (at) => ({

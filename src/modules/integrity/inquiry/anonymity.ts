@@ -2,7 +2,7 @@
 // with the complainant's encrypted name, because an officer could then try names until one was rejected. Instead, for
 // any unrecognised name in the text, the officer must confirm that it is not the complainant's or a witness's.
 import type {Problem} from '#lib'
-import {cleanText, nameWithoutTitle, searchText} from '#thai'
+import {buildNormalisedSearchText, cleanText, nameWithoutTitle} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {buildInquiryProblem} from './appointees.ts'
 import {filterStepsByKind} from './members.ts'
@@ -42,8 +42,9 @@ function findWitnessMention(dossier: Dossier, text: string): string | undefined 
   const names = [...heard.map(({name}) => nameWithoutTitle(name)), ...extractNames(dossier.docket.witnesses ?? '')]
   const rest = removeAccusedDetails(dossier, text)
   const firstNames = [...rest.matchAll(titledNamePattern)].map(([, first]) => first)
-  const written = searchText(rest)
-  const isMentioned = (phrase: string | null) => phrase?.match(/\S \S|\S{12}/) && written.includes(searchText(phrase))
+  const written = buildNormalisedSearchText(rest)
+  const isMentioned = (phrase: string | null) =>
+    phrase?.match(/\S \S|\S{12}/) && written.includes(buildNormalisedSearchText(phrase))
   return (
     names.find((name) => isMentioned(name) || firstNames.includes(name.split(' ')[0])) ??
     heard.flatMap(({post, address}) => [post, address]).find(isMentioned) ??

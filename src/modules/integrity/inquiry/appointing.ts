@@ -16,7 +16,7 @@ import {
   type DocketSnapshot,
   type DocketStepContext,
   defineStepKind,
-  nextStepIf,
+  markStepAsNextIf,
   type ReportFieldError,
 } from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
@@ -260,8 +260,9 @@ export const inquiryOrderedStep = defineStepKind({
     const candidates = listInquiryCandidates(now)
     if (candidates.length === 0) return false
     return (
-      nextStepIf(!findActiveInquiryCommittee(now) && !isInvestigating(now) && candidates.some(({needed}) => needed)) ||
-      'possible'
+      markStepAsNextIf(
+        !findActiveInquiryCommittee(now) && !isInvestigating(now) && candidates.some(({needed}) => needed),
+      ) || 'possible'
     )
   },
   letter: 'optional',
@@ -360,7 +361,7 @@ export const membersChangedStep = defineStepKind({
   handed: true,
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return committee ? nextStepIf(!committee.fit) || 'possible' : false
+    return committee ? markStepAsNextIf(!committee.fit) || 'possible' : false
   },
   letter: 'optional',
   isOrder: true,

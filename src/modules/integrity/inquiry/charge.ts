@@ -7,9 +7,9 @@ import type {DocketStep} from '../docket/dossier.ts'
 import {findLastStep} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
 import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
 import {validateWitnessAnonymity} from './anonymity.ts'
 import {
   buildInquiryMemberChoices,
@@ -18,7 +18,7 @@ import {
   selectMembersByKeys,
   validateMembersStillEligible,
 } from './appointees.ts'
-import {findOrderService} from './informing.ts'
+import {findOrderServedStep} from './informing.ts'
 import {filterStepsByKind} from './members.ts'
 import {moveDeadlineToWorkingDay} from './numbers.ts'
 import {
@@ -53,10 +53,12 @@ export const chargeIssuedStep = defineStepKind({
   when(now) {
     const committee = findActiveInquiryCommittee(now)
     if (!canHearingProceed(now)) return false
-    if (committee && !(listInquiryMeetings(committee, 'charge').length > 0 && findOrderService(committee, now.who)))
+    if (committee && !(listInquiryMeetings(committee, 'charge').length > 0 && findOrderServedStep(committee, now.who)))
       return false
     if (committee && !committee.working.some(({capacity}) => capacity === 'chair')) return false
-    return nextStepIf(!getHearingProgress(now).stage && !(committee && findOpinionMeeting(committee))) || 'possible'
+    return (
+      markStepAsNextIf(!getHearingProgress(now).stage && !(committee && findOpinionMeeting(committee))) || 'possible'
+    )
   },
   letter: 'optional',
   own: ['words'],
@@ -103,7 +105,7 @@ export const chargeIssuedStep = defineStepKind({
       opening: `${from} ${by}จึงแจ้งข้อกล่าวหาและสรุปพยานหลักฐานให้ ${who} ทราบ ดังนี้`,
       blocks: [
         ...buildHeadedSection('1. ข้อกล่าวหา', input.act),
-        buildStepFactsBlock({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
+        buildStepLabelledValuesBlock({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
         ...buildHeadedSection('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
         headingBlock('3. สิทธิของผู้ถูกกล่าวหา'),
         textBlock(
@@ -126,7 +128,7 @@ export const chargeServedStep = defineStepKind({
   area: 'inquiry',
   about: 'accused',
   by: 'inquire',
-  when: (now) => nextStepIf(canHearingProceed(now) && getHearingProgress(now).stage === 'charged'),
+  when: (now) => markStepAsNextIf(canHearingProceed(now) && getHearingProgress(now).stage === 'charged'),
   files: 'optional',
   own: ['onDay', 'files'],
   earliest: (now) => findLastHearingStep(now, 'charged')?.onDay,
@@ -150,7 +152,9 @@ export const defenceHeardStep = defineStepKind({
   by: 'inquire',
   when(now) {
     const {stage} = getHearingProgress(now)
-    return canHearingProceed(now) && (nextStepIf(stage === 'charge-served') || possibleStepIf(stage === 'heard'))
+    return (
+      canHearingProceed(now) && (markStepAsNextIf(stage === 'charge-served') || markStepAsOptionalIf(stage === 'heard'))
+    )
   },
   words: 'optional',
   files: 'optional',

@@ -8,7 +8,7 @@ import {isBarredFromDocket, isSameDocketPerson} from '../docket/guard.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketSection} from '../docket/section.ts'
 import {memberToPerson} from './appointees.ts'
-import {findOrderService} from './informing.ts'
+import {findOrderServedStep} from './informing.ts'
 import {filterStepsByKind, listCurrentCommitteeFaults, listMemberObjections} from './members.ts'
 import {findActiveInquiryCommittee, findLatestFactFinding, type InquiryCommittee} from './stage.ts'
 import {formatMemberSeat} from './wording.ts'
@@ -74,7 +74,7 @@ function committeeModel(opened: AuthorisedDossier, committee: InquiryCommittee, 
     text: t(`inquiry.problem.fault.${fault}`, {fewest}),
     href: null,
   }))
-  const unserved = opened.allowed.edit ? committee.accused.filter((who) => !findOrderService(committee, who)) : []
+  const unserved = opened.allowed.edit ? committee.accused.filter((who) => !findOrderServedStep(committee, who)) : []
   return {
     title: t(`inquiry.panel.${serious ? 'serious' : 'minor'}`),
     faults: items.length > 0 ? {tone: 'attention', title: t('inquiry.panel.waits'), text: null, items} : null,

@@ -7,7 +7,7 @@ import {isFinalDocketState} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {defineStepKind, possibleStepIf} from '../step/step.ts'
+import {defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {filterStepsByKind} from './members.ts'
 
 export const evidenceStep = defineStepKind({
@@ -15,7 +15,7 @@ export const evidenceStep = defineStepKind({
   area: 'inquiry',
   about: 'docket',
   by: 'inquire',
-  when: ({docket}) => possibleStepIf(docket.kind === 'complaint' && !isFinalDocketState(docket.state)),
+  when: ({docket}) => markStepAsOptionalIf(docket.kind === 'complaint' && !isFinalDocketState(docket.state)),
   words: 'optional',
   files: 'optional',
   own: ['onDay', 'words'],

@@ -6,7 +6,7 @@ import {loadDisciplineLaw} from '../law.ts'
 import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, nextStepIf} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, markStepAsNextIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
   describeMembers,
@@ -41,7 +41,7 @@ export const factFindingOrderedStep = defineStepKind({
     if (!isInvestigating(now)) return false
     const finding = findLatestFactFinding(now)
     const isOurs = now.accused.length === 0 || !now.accused.every(isOutsideGovernorAuthority)
-    return nextStepIf(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
+    return markStepAsNextIf(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
   },
   letter: 'optional',
   isOrder: true,
@@ -92,7 +92,7 @@ export const factFindingReportedStep = defineStepKind({
   about: 'docket',
   by: 'inquire',
   when: (now) =>
-    nextStepIf(listActiveInvestigators(now).length > 0 && !hasExcludedMember(now, listActiveInvestigators(now))),
+    markStepAsNextIf(listActiveInvestigators(now).length > 0 && !hasExcludedMember(now, listActiveInvestigators(now))),
   letter: 'optional',
   files: 'optional',
   own: ['words'],

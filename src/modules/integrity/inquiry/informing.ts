@@ -2,9 +2,9 @@
 import {textBlock} from '#services/approvals'
 import type {DocketStep} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
 import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {type DocketStepContext, defineStepKind, nextStepIf, type StepDocument} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, markStepAsNextIf, type StepDocument} from '../step/step.ts'
 import {filterStepsByKind} from './members.ts'
 import {loadDisciplineParameter} from './numbers.ts'
 import {findActiveInquiryCommittee, type InquiryCommittee, requireInquiryCommittee} from './stage.ts'
@@ -24,7 +24,7 @@ export const chairInformedStep = defineStepKind({
   by: 'inquire',
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return nextStepIf(committee?.fit && filterStepsByKind(committee, 'chair-informed').length === 0)
+    return markStepAsNextIf(committee?.fit && filterStepsByKind(committee, 'chair-informed').length === 0)
   },
   files: 'optional',
   own: ['onDay'],
@@ -53,7 +53,7 @@ const latestOrder = (committee: InquiryCommittee) =>
  * Finds the docket step which records that the accused `who` was formally given the committee's appointment order,
  * either `order` or a later one.
  */
-export const findOrderService = (
+export const findOrderServedStep = (
   committee: InquiryCommittee,
   who: AccusedTable | null,
   order = latestOrder(committee),
@@ -103,7 +103,7 @@ export const orderServedStep = defineStepKind({
   by: 'edit',
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return nextStepIf(committee && !findOrderService(committee, now.who))
+    return markStepAsNextIf(committee && !findOrderServedStep(committee, now.who))
   },
   files: 'optional',
   own: ['onDay', 'files'],
@@ -121,7 +121,7 @@ export const orderServedStep = defineStepKind({
       title: 'บันทึกการแจ้งคำสั่งแก่ผู้ถูกกล่าวหา',
       opening: `ได้แจ้ง${cited} พร้อมทั้งตำแหน่งของกรรมการและสิทธิคัดค้านกรรมการสอบสวน ให้ ${at.who && formatNameWithPost(at.who)} ทราบ ดังนี้`,
       blocks: [
-        buildStepFactsBlock({
+        buildStepLabelledValuesBlock({
           วิธีแจ้ง: thai(`serving.ways.${details.way}`),
           วันที่แจ้งหรือส่ง: formatDocketDocumentDate(onDay),
           เลขที่ไปรษณีย์: posted,

@@ -2,7 +2,7 @@ import {disciplinaryRegulation} from '../acts.ts'
 import {determineProceedingsBasis} from '../branch/basis.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, possibleStepIf, type StepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, type StepKind} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryProblem} from './appointees.ts'
 import {inquiryOrderedStep, membersChangedStep} from './appointing.ts'
@@ -32,7 +32,7 @@ const inquiryResumedStep = defineStepKind({
   about: 'docket',
   by: 'edit',
   signed: true,
-  when: (now) => possibleStepIf(!findActiveInquiryCommittee(now) && listAccusedAwaitingDecision(now).length > 0),
+  when: (now) => markStepAsOptionalIf(!findActiveInquiryCommittee(now) && listAccusedAwaitingDecision(now).length > 0),
   letter: 'optional',
   isOrder: true,
   words: 'required',

@@ -6,8 +6,8 @@ import {isCorruptionCase} from '../branch/basis.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
 import {deriveProceedingsState} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate} from '../step/paper.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryProblem} from './appointees.ts'
 import {filterStepsByKind, findCurrentInquiry, type Inquiry} from './members.ts'
@@ -54,7 +54,7 @@ export const timeExtendedStep = defineStepKind({
   about: 'docket',
   by: 'edit',
   signed: true,
-  when: (now) => possibleStepIf(now.docket.kind === 'complaint' && listExtendableTimeLimits(now).length > 0),
+  when: (now) => markStepAsOptionalIf(now.docket.kind === 'complaint' && listExtendableTimeLimits(now).length > 0),
   letter: 'optional',
   words: 'required',
   own: ['words'],
@@ -123,8 +123,8 @@ export const delayReportedStep = defineStepKind({
     const [first] = listInquiryMeetings(inquiry, 'first')
     const reportBy = first?.details.reportBy
     if (!first) return false
-    if (findActiveInquiryCommittee(now)) return nextStepIf(reportBy && now.today >= reportBy) || 'possible'
-    return possibleStepIf(
+    if (findActiveInquiryCommittee(now)) return markStepAsNextIf(reportBy && now.today >= reportBy) || 'possible'
+    return markStepAsOptionalIf(
       reportBy && filterStepsByKind(inquiry, 'inquiry-reported').some(({onDay}) => onDay > reportBy),
     )
   },
@@ -155,7 +155,7 @@ export const delayReportedStep = defineStepKind({
           การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, committee.order),
           จำนวนวัน: String(await loadDisciplineParameter(at, 'reportDelayDays')),
           ระยะเวลาที่ใช้: [
-            buildStepFactsBlock({
+            buildStepLabelledValuesBlock({
               วันประชุมครั้งแรก: formatDocketDocumentDate(listInquiryMeetings(committee, 'first')[0]?.onDay ?? at.today),
               การขยายเวลา: more.length > 0 ? `${more.length} ครั้ง รวม ${days} วัน` : 'ไม่มี',
             }),
@@ -175,8 +175,8 @@ export const naccNotifiedStep = defineStepKind({
   signed: true,
   when: (now) =>
     findUnreportedInquiry(now, 'nacc-told')
-      ? nextStepIf(listAccusedInOrder(now).some((who) => isCorruptionCase({...now, who}))) ||
-        possibleStepIf(!isFinalDocketState(now.docket.state))
+      ? markStepAsNextIf(listAccusedInOrder(now).some((who) => isCorruptionCase({...now, who}))) ||
+        markStepAsOptionalIf(!isFinalDocketState(now.docket.state))
       : false,
   letter: 'optional',
   words: 'optional',

@@ -6,8 +6,14 @@ import {addDays, type Day} from '#thai'
 import type {DocketStepDetails, InquiryMember} from '../docket/details.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatNameWithPost, thai} from '../step/paper.ts'
-import {type DocketSnapshot, type DocketStepContext, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {buildStepLabelledValuesBlock, formatNameWithPost, thai} from '../step/paper.ts'
+import {
+  type DocketSnapshot,
+  type DocketStepContext,
+  defineStepKind,
+  markStepAsNextIf,
+  markStepAsOptionalIf,
+} from '../step/step.ts'
 import {
   buildInquiryMemberChoices,
   buildInquiryProblem,
@@ -107,7 +113,8 @@ export const inquiryMeetingStep = defineStepKind({
     const {awaited} = listMeetingPurposes(now, committee)
     const fewest = order.details.fewest ?? order.details.members.length
     return (
-      nextStepIf(awaited && working.length >= calculateInquiryQuorum(awaited, members.length, fewest)) || 'possible'
+      markStepAsNextIf(awaited && working.length >= calculateInquiryQuorum(awaited, members.length, fewest)) ||
+      'possible'
     )
   },
   words: 'required',
@@ -157,7 +164,7 @@ export const inquiryMeetingStep = defineStepKind({
       title: `รายงานการประชุมคณะกรรมการสอบสวน ครั้งที่ ${filterStepsByKind(committee, 'meeting').length + 1}`,
       opening: `${await buildInquiryOrderPreamble(at, order)} คณะกรรมการสอบสวนได้ประชุม ดังนี้`,
       blocks: [
-        buildStepFactsBlock({
+        buildStepLabelledValuesBlock({
           การประชุม: thai(`inquiry.purpose.${details.purpose}`),
           สถานที่: place,
           องค์ประชุม: `มาประชุม ${present.length} คน จากกรรมการทั้งหมด ${members.length} คน ครบองค์ประชุม`,
@@ -194,9 +201,9 @@ export const statementTakenStep = defineStepKind({
   by: 'inquire',
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    if (committee) return possibleStepIf(committee.fit && listInquiryMeetings(committee, 'first').length > 0)
+    if (committee) return markStepAsOptionalIf(committee.fit && listInquiryMeetings(committee, 'first').length > 0)
     const isOpen = isInvestigating(now) || now.accused.some((who) => isMinorCaseWithoutCommittee({...now, who}))
-    return possibleStepIf(now.docket.kind === 'complaint' && isOpen)
+    return markStepAsOptionalIf(now.docket.kind === 'complaint' && isOpen)
   },
   words: 'required',
   files: 'optional',
@@ -242,7 +249,7 @@ export const statementTakenStep = defineStepKind({
       title: `บันทึกถ้อยคำของ${role}`,
       opening: `${committee ? `${await buildInquiryOrderPreamble(at, committee.order)} ` : ''}${role}ได้มาให้ถ้อยคำ ดังนี้`,
       blocks: [
-        buildStepFactsBlock({
+        buildStepLabelledValuesBlock({
           ผู้ให้ถ้อยคำ: who ? formatNameWithPost(who) : witness?.name,
           ตำแหน่งหรืออาชีพ: witness?.post,
           ที่อยู่: witness?.address,

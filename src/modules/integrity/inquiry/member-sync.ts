@@ -9,8 +9,8 @@ import {docketBars, docketSteps} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {
   addDocketBar,
-  assignDocketDuty,
-  endDocketDuty,
+  assignPersonToDocket,
+  endDocketAssignment,
   isBarredFromDocket,
   isSameDocketPerson,
   refreshDocketAccess,
@@ -106,7 +106,7 @@ export async function recuseInquiryMember(
  * is not decided by its deadline. Call this when a decision entered later shows that the deadline was met. Bars on the
  * member for other reasons remain.
  */
-export async function undoObjectionLapse(
+export async function undoAutomaticMemberRemoval(
   tx: Tx,
   at: DocketStepContext,
   {objectionStepId, upheld}: DocketStepDetails['objection-decided'],
@@ -166,10 +166,10 @@ export async function syncInquiryMembers(
       [...formerly, ...listAllAppointedMembers(at)].some(isAssignee) &&
       !wanted.some(isAssignee)
     )
-      await endDocketDuty(tx, at, duty)
+      await endDocketAssignment(tx, at, duty)
   }
   for (const member of new Map(wanted.map((each) => [each.officialId, each])).values())
-    await assignDocketDuty(tx, at, {officialId: member.officialId, name: member.name}, 'investigator')
+    await assignPersonToDocket(tx, at, {officialId: member.officialId, name: member.name}, 'investigator')
 }
 
 /**

@@ -8,17 +8,23 @@ import type {InquiryMember} from '../docket/details.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, type DocketStepContext, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
+import {
+  type DocketSnapshot,
+  type DocketStepContext,
+  defineStepKind,
+  markStepAsNextIf,
+  markStepAsOptionalIf,
+} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryMemberChoices, buildInquiryProblem} from './appointees.ts'
-import {findOrderService, objectionGrounds} from './informing.ts'
+import {findOrderServedStep, objectionGrounds} from './informing.ts'
 import {
   describeMemberRemoval,
   findInquiryMemberByKey,
   recuseInquiryMember,
   syncInquiryMembers,
-  undoObjectionLapse,
+  undoAutomaticMemberRemoval,
 } from './member-sync.ts'
 import {filterStepsByKind, listMemberObjections, type MemberObjection} from './members.ts'
 import {loadDisciplineParameter, moveDeadlineToWorkingDay} from './numbers.ts'
@@ -42,8 +48,8 @@ export const memberObjectionStep = defineStepKind({
   by: 'edit',
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return possibleStepIf(
-      committee && committee.members.length > 0 && findOrderService(committee, now.who, committee.order),
+    return markStepAsOptionalIf(
+      committee && committee.members.length > 0 && findOrderServedStep(committee, now.who, committee.order),
     )
   },
   words: 'required',
@@ -60,7 +66,7 @@ export const memberObjectionStep = defineStepKind({
     const order = filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').find(({details}) =>
       details.members.some(({key}) => key === member),
     )
-    const known = findOrderService(committee, at.who, order)?.details.knownOn ?? onDay
+    const known = findOrderServedStep(committee, at.who, order)?.details.knownOn ?? onDay
     if (learntOn !== null && learntOn > onDay) refuse('learntOn', 'inquiry.problem.learntLater')
     if (openObjections(at).some(({step}) => step.accusedId === at.who?.id && step.details.memberKey === member))
       refuse('member', 'inquiry.problem.objectedAlready')
@@ -156,7 +162,7 @@ export const objectionAnsweredStep = defineStepKind({
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
-  when: (now) => nextStepIf(openObjections(now).some((each) => !isAnswered(now, each))),
+  when: (now) => markStepAsNextIf(openObjections(now).some((each) => !isAnswered(now, each))),
   lapsedAfter: listLapsedDeadlines,
   words: 'required',
   files: 'optional',
@@ -187,7 +193,8 @@ export const objectionDecidedStep = defineStepKind({
   by: 'edit',
   signed: true,
   handed: true,
-  when: (now) => nextStepIf(openObjections(now).length > 0) || possibleStepIf(undecidedLapses(now).length > 0),
+  when: (now) =>
+    markStepAsNextIf(openObjections(now).length > 0) || markStepAsOptionalIf(undecidedLapses(now).length > 0),
   isOnlyFromPaper: (now) => openObjections(now).length === 0,
   letter: 'optional',
   isOrder: true,
@@ -230,7 +237,7 @@ export const objectionDecidedStep = defineStepKind({
         required: {
           การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, requireInquiryCommittee(at).order),
           คำคัดค้าน: [
-            buildStepFactsBlock({
+            buildStepLabelledValuesBlock({
               ผู้คัดค้าน: at.accused.find((who) => who.id === step.accusedId)?.name,
               ผู้ถูกคัดค้าน: member?.name,
               เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
@@ -250,7 +257,7 @@ export const objectionDecidedStep = defineStepKind({
     }
   },
   async done(tx, before, {details}) {
-    const at = await undoObjectionLapse(tx, before, details)
+    const at = await undoAutomaticMemberRemoval(tx, before, details)
     const objected = filterStepsByKind(at, 'objection').find(({id}) => id === details.objectionStepId)
     const member = objected && findInquiryMemberByKey(at, objected.details.memberKey)
     await syncInquiryMembers(tx, details.upheld && member ? await recuseInquiryMember(tx, at, member) : at)
@@ -268,7 +275,7 @@ export const memberRemovedStep = defineStepKind({
   about: 'docket',
   by: 'edit',
   when: (now) =>
-    nextStepIf(hasExcludedMember(now, activeMembers(now))) || possibleStepIf(activeMembers(now).length > 0),
+    markStepAsNextIf(hasExcludedMember(now, activeMembers(now))) || markStepAsOptionalIf(activeMembers(now).length > 0),
   words: 'required',
   files: 'optional',
   earliest: (now) => filterStepsByKind(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,

@@ -8,7 +8,7 @@ import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {validateOffenceSection} from '../penalty/offence.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, nextStepIf, type ReportFieldError} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, markStepAsNextIf, type ReportFieldError} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryMemberChoices, selectMembersByKeys, validateMembersStillEligible} from './appointees.ts'
 import {buildEvidenceBlocks} from './evidence.ts'
@@ -104,7 +104,7 @@ export const inquiryReportedStep = defineStepKind({
   when(now) {
     const committee = findActiveInquiryCommittee(now)
     if (!committee?.fit || committee.working.length < committee.members.length) return false
-    return nextStepIf(areAllAccusedHeard(now, committee) && findOpinionMeeting(committee))
+    return markStepAsNextIf(areAllAccusedHeard(now, committee) && findOpinionMeeting(committee))
   },
   letter: 'optional',
   files: 'optional',

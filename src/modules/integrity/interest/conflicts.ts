@@ -3,14 +3,15 @@
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import type {InterestConflictFinder} from '#services/interests'
 import {readSetting} from '#services/settings'
-import {addMonths, nameWithoutTitle, searchText} from '#thai'
+import {addMonths, buildNormalisedSearchText, nameWithoutTitle} from '#thai'
 import {selectUnwithdrawnGifts} from '../gift/gift.store.ts'
 import {listInterestsOfOfficials} from './interest.store.ts'
 
 const legalForms = /^(บริษัท|ห้างหุ้นส่วน(จำกัด|สามัญ)?|บจก\.|บมจ\.|หจก\.|ร้าน)|(จำกัด)?(\(มหาชน\))?$/g
 
 /** Normalises a name for comparison by removing a person's title or a business's legal form. */
-const normalisePartyName = (name: string): string => searchText(nameWithoutTitle(name)).replace(legalForms, '')
+const normalisePartyName = (name: string): string =>
+  buildNormalisedSearchText(nameWithoutTitle(name)).replace(legalForms, '')
 
 /** The minimum length of a name that is searched for in free text. A shorter name would match inside other words. */
 const minSearchableNameLength = 8
@@ -43,7 +44,7 @@ export const findGiftOrInterestConflicts: InterestConflictFinder = async (
   const isWithin = (id: string | null | undefined): boolean =>
     Boolean(id) && (id === agencyId || isWithin(units.get(id ?? '')?.parentId))
   const keys = [...names, ...(agencyId ? [units.get(agencyId)?.name ?? ''] : [])].map(normalisePartyName)
-  const text = searchText(wording, ...names)
+  const text = buildNormalisedSearchText(wording, ...names)
   const concerning = connections.filter((connection) => {
     const key = normalisePartyName(connection.party)
     return (

@@ -2,7 +2,7 @@
 // it.
 import type {Reader} from '#core'
 import {readJson} from '#lib'
-import {defineDeletingDisposable, wipeEventPayloads} from '#services/disposal'
+import {defineDisposalByDeletion, wipeEventPayloads} from '#services/disposal'
 import {interests} from './interest.store.ts'
 import {interestSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
@@ -71,7 +71,7 @@ async function listExclusiveEventIds(db: Reader, row: InterestTable): Promise<st
   return traceInterestEventIds(row, events).filter((id) => !ofOthers.includes(id))
 }
 
-export const disposableInterests = defineDeletingDisposable('interest', {
+export const disposableInterests = defineDisposalByDeletion('interest', {
   subject: interestSubject,
   async endedOn(row, db) {
     const endedOn = row.withdrawnOn ?? row.givenUpOn

@@ -68,7 +68,12 @@ const end: IntegrityRecordChange<InterestTable, 'Interest'> = {
   isOpen: ({givenUpOn, withdrawnOn}) => !givenUpOn && !withdrawnOn,
 }
 
-export const interestChanges = {subject: interestSubject, words: 'interest', address: interestPath, all: {end}} as const
+export const interestActionDefinitions = {
+  subject: interestSubject,
+  words: 'interest',
+  address: interestPath,
+  all: {end},
+} as const
 
 export async function giveUpInterest(tx: Tx, id: string, {givenUpOn, reason, version}: EndInput): Promise<void> {
   const interest = requireChangeAvailable(end, await interests.lockForUpdate(tx, id, end.action, version))
@@ -97,7 +102,7 @@ const attach = (tx: Tx, {id, unitId}: PostChangeTable, files: Upload[]) =>
 export const listCurrentInterestParties = async (db: Reader, {officialId}: PostChangeTable): Promise<string[]> =>
   (await listInterestsOfOfficials(db, [officialId])).filter(({givenUpOn}) => givenUpOn === null).map(({party}) => party)
 
-export async function affirmInterests(
+export async function confirmDeclaredInterestsComplete(
   tx: Tx,
   id: string,
   files: Upload[],
@@ -120,7 +125,7 @@ export async function recordNaccNotice(tx: Tx, id: string, {version, files, ...i
  * Sets whether the NACC notice and declaration duties apply to an official's change of position. 'waiver' records HR's
  * finding that the position is not NACC-designated, and 'revival' reverses that finding.
  */
-export async function waiveOrRevivePostChange(
+export async function setPositionChangeExemption(
   tx: Tx,
   name: 'waiver' | 'revival',
   id: string,

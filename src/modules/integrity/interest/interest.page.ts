@@ -3,8 +3,8 @@ import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {listPage, type PageReader, pageHead} from '#web'
 import {giftTabs} from '../gift/gift.page.ts'
 import type {GiftLaw} from '../gift/law.ts'
-import {buildFieldFactRows, listAvailableChangeLinks} from '../record-changes.ts'
-import {interestChanges, postChangeSteps} from './interest.actions.ts'
+import {buildLabelledFieldRows, listAvailableChangeLinks} from '../record-changes.ts'
+import {interestActionDefinitions, postChangeSteps} from './interest.actions.ts'
 import {
   awaitsDeclaration,
   interestPath,
@@ -102,7 +102,7 @@ export function interestsCard(
         ? {tone: 'neutral', label: t('interest.givenUp', {day: row.givenUpOn})}
         : {tone: 'info', label: t('interest.declared', {day: row.declaredOn})},
       correction: can(ability, 'correct', interestSubject, row) ? `${interestPath(row.id)}/correction` : null,
-      end: listAvailableChangeLinks(interestChanges, row, ability, t)[0] ?? null,
+      end: listAvailableChangeLinks(interestActionDefinitions, row, ability, t)[0] ?? null,
     })),
   }
 }
@@ -126,7 +126,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
     menu: links
       .filter((link) => link !== main)
       .map((link) => ({...link, icon: {waiver: 'close', revival: 'check', correction: 'pencil'}[link.name] ?? 'mail'})),
-    facts: buildFieldFactRows(
+    facts: buildLabelledFieldRows(
       'postChange',
       {
         ...{postTaken, postLeft, orderedOn: day(change.orderedOn), effectiveOn: day(effectiveOn)},

@@ -21,11 +21,11 @@ import {
   type Routes,
   show,
 } from '#web'
-import {checkboxFlag, problemAt} from '#web/fields'
+import {buildFieldError, checkboxFlag} from '#web/fields'
 import {giftFilesField, giftReasonFields, giverAgencyField, loadGiverAgencyOptions} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
 import {loadGiftLaw} from '../gift/law.ts'
-import {requireChangeAvailable, validateRecordedActDate} from '../record-changes.ts'
+import {requireChangeAvailable, validatePastActionDate} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
 import {buildPostChangeBadge, interestsCard, postChangeListPage, postChangePage} from './interest.page.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
@@ -106,7 +106,7 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
       agencyId: giverAgencyField(await loadGiverAgencyOptions(db)),
       ...(!can(state.caller.ability, 'correct', interestSubject, holder) && {declaredOn: null}),
     }),
-    check: (input) => validateRecordedActDate('declaredOn', input.declaredOn, clock.today()),
+    check: (input) => validatePastActionDate('declaredOn', input.declaredOn, clock.today()),
     values: () => ({heldBy: 'self'}),
     page: ({officialId, name, from, back}, t) => ({
       title: t('interest.add'),
@@ -126,12 +126,12 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
   })
   form('end', {
     path: `${interestPath(':id')}/end`,
-    requireOpen: (interest) => requireChangeAvailable(act.interestChanges.all.end, interest),
+    requireOpen: (interest) => requireChangeAvailable(act.interestActionDefinitions.all.end, interest),
     fields: act.giveUpInterestFields,
     suggest: () => ({givenUpOn: clock.today()}),
     version: ({version}) => version,
     page: ({party}, t) => ({lead: `${party} · ${t('interest.form.end.lead')}`}),
-    check: ({givenUpOn}) => validateRecordedActDate('givenUpOn', givenUpOn, clock.today()),
+    check: ({givenUpOn}) => validatePastActionDate('givenUpOn', givenUpOn, clock.today()),
     run: (tx, {id}, input, {version}) => act.giveUpInterest(tx, id, {...input, version}),
   })
   form('correction', {
@@ -141,8 +141,8 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
     fields: interestCorrectionFields,
     adapt: async () => ({agencyId: giverAgencyField(await loadGiverAgencyOptions(db))}),
     check: ({declaredOn, givenUpOn}) => [
-      ...validateRecordedActDate('declaredOn', declaredOn, clock.today()),
-      ...validateRecordedActDate('givenUpOn', givenUpOn, clock.today()),
+      ...validatePastActionDate('declaredOn', declaredOn, clock.today()),
+      ...validatePastActionDate('givenUpOn', givenUpOn, clock.today()),
     ],
   })
 }
@@ -175,27 +175,27 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     adapt: (change, {state}) =>
       can(state.caller.ability, 'correct', postChangeSubject, change) ? {} : {declaredOn: null},
     check: (input, {orderedOn}) =>
-      validateRecordedActDate('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
+      validatePastActionDate('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
     async widgets(change) {
       const parties = (await act.listCurrentInterestParties(deps.db, change)).join(', ')
       return {affirmed: {label: `postChange.affirm.${parties ? 'these' : 'none'}`, values: {parties}}}
     },
     run: (tx, {id}, input, {version}) =>
-      act.affirmInterests(tx, id, input.files, version, input.declaredOn ?? tx.today),
+      act.confirmDeclaredInterestsComplete(tx, id, input.files, version, input.declaredOn ?? tx.today),
   })
   form('notice', {
     ...step('notice'),
     fields: act.naccNoticeFields,
     suggest: () => ({naccToldOn: deps.clock.today()}),
     check: ({naccToldOn}, {orderedOn}) =>
-      validateRecordedActDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+      validatePastActionDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
     run: (tx, {id}, input, {version}) => act.recordNaccNotice(tx, id, {...input, version}),
   })
   for (const name of ['waiver', 'revival'] as const)
     form(name, {
       ...step(name),
       fields: giftReasonFields,
-      run: (tx, {id}, input, {version}) => act.waiveOrRevivePostChange(tx, name, id, {...input, version}),
+      run: (tx, {id}, input, {version}) => act.setPositionChangeExemption(tx, name, id, {...input, version}),
     })
   form('correction', {
     path: `${postChangePath(':id')}/correction`,
@@ -209,9 +209,9 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     widgets: async ({id}, t) => ({wrongScans: buildScanOptions(await listFileViews(deps, postChangeSubject, id, t))}),
     page: ({id, name}) => ({above: [{label: name, href: postChangePath(id)}]}),
     check: ({declaredOn, naccToldOn, naccLetter}, {orderedOn}) => [
-      ...validateRecordedActDate('declaredOn', declaredOn, deps.clock.today(), orderedOn),
-      ...validateRecordedActDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
-      ...(naccToldOn && naccLetter === null ? [problemAt('naccLetter', 'form.required')] : []),
+      ...validatePastActionDate('declaredOn', declaredOn, deps.clock.today(), orderedOn),
+      ...validatePastActionDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+      ...(naccToldOn && naccLetter === null ? [buildFieldError('naccLetter', 'form.required')] : []),
     ],
   })
 }

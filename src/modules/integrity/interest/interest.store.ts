@@ -8,7 +8,7 @@ import {
   type SqlCondition,
   visible,
 } from '#core'
-import {isOutOfService} from '#modules/personnel'
+import {outOfServiceCondition} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import {interestSubject, officialInterestsPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
@@ -49,7 +49,7 @@ const openChanges = cachedQuery((db: Reader, {rows, officialId, today}: OpenQuer
   db
     .selectFrom('postChange')
     .selectAll()
-    .select(({ref}) => isOutOfService(ref('postChange.officialId'), today).as('hasLeft'))
+    .select(({ref}) => outOfServiceCondition(ref('postChange.officialId'), today).as('hasLeft'))
     .where(rows)
     .where('state', '=', 'standing')
     .where((where) =>
@@ -87,5 +87,5 @@ export const listIssuedOrdersByIds = (db: Reader, ids: readonly string[]) =>
     .where('state', 'in', ['in-force', 'applied', 'cancelled'])
     .execute()
 
-export const linesOfOrder = (db: Reader, orderId: string) =>
+export const selectLinesOfPersonnelOrder = (db: Reader, orderId: string) =>
   db.selectFrom('personnelOrderLine').selectAll().where('orderId', '=', orderId).execute()

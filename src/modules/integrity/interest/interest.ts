@@ -3,7 +3,7 @@
 
 import type {DefineAbilities} from '#core'
 import type {OfficialPositionSummary} from '#modules/personnel'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
 export const interestSubject = 'Interest'
@@ -28,9 +28,15 @@ export const isDesignatedPosition = (
 ) => {
   const type = position.positionType ?? ''
   const level = position.positionLevel ?? ''
-  const ranks = [searchText(type), searchText(type, level), searchText(type, 'ระดับ', level)]
+  const ranks = [
+    buildNormalisedSearchText(type),
+    buildNormalisedSearchText(type, level),
+    buildNormalisedSearchText(type, 'ระดับ', level),
+  ]
   return listed.some(
-    (line) => ranks.includes(searchText(line)) || searchText(position.post ?? '').startsWith(searchText(line)),
+    (line) =>
+      ranks.includes(buildNormalisedSearchText(line)) ||
+      buildNormalisedSearchText(position.post ?? '').startsWith(buildNormalisedSearchText(line)),
   )
 }
 

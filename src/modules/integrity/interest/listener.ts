@@ -6,12 +6,12 @@ import {
   isDepartedStatus,
   loadOfficialPositionsOnDate,
   type OfficialPositionSummary,
-  pickValuesSetByLine,
+  pickValuesSetByOrderLine,
   vacatesPosition,
 } from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {addDays} from '#thai'
-import {linesOfOrder, listIssuedOrdersByIds, postChanges, postChangesOfOrder} from './interest.store.ts'
+import {listIssuedOrdersByIds, postChanges, postChangesOfOrder, selectLinesOfPersonnelOrder} from './interest.store.ts'
 import {isDesignatedPosition} from './interest.ts'
 import type {PostChangeTable} from './tables.ts'
 
@@ -46,7 +46,7 @@ export async function syncPostChangesWithOrders(tx: Tx, events: readonly Recorde
 }
 
 async function detectPostChanges({db, today}: Tx, {id, state, effectiveOn}: Order): Promise<DetectedPostChange[]> {
-  const rows = (await linesOfOrder(db, id)).filter(vacatesPosition)
+  const rows = (await selectLinesOfPersonnelOrder(db, id)).filter(vacatesPosition)
   if (rows.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)
   const postOf = (posting?: OfficialPositionSummary) =>
@@ -57,7 +57,7 @@ async function detectPostChanges({db, today}: Tx, {id, state, effectiveOn}: Orde
     rows.filter(({action}) => action === 'instate' || action === 'move-in').map(({officialId}) => officialId),
   )
   const pending = new Map(
-    state === 'applied' ? [] : rows.map((line) => [line.officialId, pickValuesSetByLine(line, effectiveOn)]),
+    state === 'applied' ? [] : rows.map((line) => [line.officialId, pickValuesSetByOrderLine(line, effectiveOn)]),
   )
   const found: DetectedPostChange[] = []
   await inBatches([...new Set(rows.map(({officialId}) => officialId))], async (ids) => {

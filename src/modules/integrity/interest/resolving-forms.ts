@@ -1,5 +1,5 @@
 import {type Action, can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
   awaitsDeclaration,
@@ -15,10 +15,10 @@ import {
  * position. The form records the notice to the NACC, the declaration of interests or the giving up of an interest, or
  * corrects one of those dates.
  */
-export async function findPostChangeResolvingForm(
+export async function findFormToFixPositionChangeBreach(
   id: string,
-  {deps, caller, ruleId}: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  {deps, caller, ruleId}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {ability} = caller
   const change = await postChanges.one(deps.db, ability, id)
   if (change?.state !== 'standing') return {href: postChangePath(id), isAllowed: false}

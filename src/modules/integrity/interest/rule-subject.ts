@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import {appointmentSubject, naccPositionRuleIds} from '#modules/personnel'
 import {listInterestsOfOfficials, selectActivePostChanges} from './interest.store.ts'
 import {interestSubject, listInterestsToGiveUp, postChangeSubject} from './interest.ts'
-import {findPostChangeResolvingForm} from './resolving-forms.ts'
+import {findFormToFixPositionChangeBreach} from './resolving-forms.ts'
 
 /**
  * Supplies the compliance rules with data on officials who take up or leave an NACC-designated position. These rules
@@ -21,7 +21,7 @@ export const postChangesRuleSubject: RuleSubject = {
   record: postChangeSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: (id, _fact, context) => findPostChangeResolvingForm(id, context),
+  mend: (id, _fact, context) => findFormToFixPositionChangeBreach(id, context),
   mayMend: (ability, record) => can(ability, 'declare', postChangeSubject, record),
   within: (db, {subject, id}) =>
     subject === 'Order' ? selectActivePostChanges(db).clearSelect().select('id').where('orderId', '=', id) : null,

@@ -1,5 +1,5 @@
 import {type Actor, cachedQuery, createRowPrecheck, type Reader} from '#core'
-import {serviceStepNames} from './own.ts'
+import {documentDeliveryStepNames} from './own.ts'
 
 type AccountIdentity = Pick<Actor, 'accountId' | 'officialId'>
 
@@ -21,7 +21,7 @@ export const selectServedCases = (db: Reader, {accountId, officialId}: AccountId
           .whereRef('docketStep.docketId', '=', 'accused.docketId')
           .whereRef('docketStep.accusedId', '=', 'accused.id')
           .where('docketStep.state', '=', 'done')
-          .where('docketStep.kind', 'in', serviceStepNames),
+          .where('docketStep.kind', 'in', documentDeliveryStepNames),
       ),
     )
 

@@ -15,7 +15,7 @@ const servedDocumentKinds = {
   'penalty-served': 'penalty-ordered',
 } as const satisfies {[K in DocketStepName]?: DocketStepName}
 
-export const serviceStepNames = Object.keys(servedDocumentKinds) as (keyof typeof servedDocumentKinds)[]
+export const documentDeliveryStepNames = Object.keys(servedDocumentKinds) as (keyof typeof servedDocumentKinds)[]
 
 /**
  * Given a step that records delivering a document to the accused, finds the earlier step that issued that document.

@@ -17,7 +17,7 @@ import {
   findLastStep,
   listApplicableSteps,
   listCurrentSteps,
-  listStepsEver,
+  listStepsAcrossRestarts,
   type ProceedingsView,
 } from '../docket/state.ts'
 
@@ -37,7 +37,7 @@ export const isCaseTerminated = (whose: ProceedingsView): boolean =>
 
 /** The penalty that is in force. */
 export function findPenaltyInForce(whose: ProceedingsView): DocketStep<'penalty-ordered'> | undefined {
-  const step = listStepsEver(whose, 'penalty-ordered', 'penalty-cancelled').at(-1)
+  const step = listStepsAcrossRestarts(whose, 'penalty-ordered', 'penalty-cancelled').at(-1)
   return step?.kind === 'penalty-ordered' ? step : undefined
 }
 
@@ -51,7 +51,7 @@ export const endsSuspension = (step: DocketStep): boolean => step.kind !== 'grou
 
 /** Finds the suspension order in force against the accused. Any decision of the case ends the suspension. */
 export function findSuspensionInForce(whose: ProceedingsView): DocketStep<'suspended'> | undefined {
-  const step = listStepsEver(whose, 'suspended', ...suspensionEndingKinds).findLast(endsSuspension)
+  const step = listStepsAcrossRestarts(whose, 'suspended', ...suspensionEndingKinds).findLast(endsSuspension)
   return step?.kind === 'suspended' ? step : undefined
 }
 
@@ -136,9 +136,11 @@ export function findOrderAwaitingPayerNotice(whose: ProceedingsView): DocketStep
   // If a higher body has ruled that the penalty must be changed or cancelled, wait for the governor's new order before
   // notifying the office that pays the salary.
   if (findStepRequiredByRuling(whose)?.startsWith('penalty')) return undefined
-  const orders = listStepsEver(whose, 'penalty-ordered', 'penalty-cancelled').slice(-2)
+  const orders = listStepsAcrossRestarts(whose, 'penalty-ordered', 'penalty-cancelled').slice(-2)
   const touchesPay = orders.some((step) => step.kind === 'penalty-ordered' && step.details.cutAMonth)
-  return touchesPay && isLaterStep(orders.at(-1), listStepsEver(whose, 'payer-told').at(-1)) ? orders.at(-1) : undefined
+  return touchesPay && isLaterStep(orders.at(-1), listStepsAcrossRestarts(whose, 'payer-told').at(-1))
+    ? orders.at(-1)
+    : undefined
 }
 
 /**
@@ -163,7 +165,7 @@ export function findPendingAppeal(whose: ProceedingsView): DocketStep<'appealed'
 }
 
 /** Finds the step that served the penalty in force on the accused. */
-export function findPenaltyService(whose: ProceedingsView): DocketStep<'penalty-served'> | undefined {
+export function findPenaltyServedStep(whose: ProceedingsView): DocketStep<'penalty-served'> | undefined {
   const served = findLastStep(whose, 'penalty-served')
   return isLaterStep(served, findPenaltyInForce(whose)) ? served : undefined
 }

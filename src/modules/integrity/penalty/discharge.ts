@@ -9,7 +9,7 @@ import {
 import {deriveProceedingsState, findLastStep, isUndecidedCase} from '../docket/state.ts'
 import {findResolvedPenalty, summariseResolutionForSigner, validateRecordedResolution} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
-import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {findSuspensionInForce, isExemptAfterLeaving, isReadyForPenaltyDecision} from './case-status.ts'
 import * as filing from './filing.ts'
@@ -50,8 +50,8 @@ export const dischargedStep = defineStepKind({
     const [first] = listDischargeGrounds(now)
     // The time limit for punishment can expire at any stage of an undecided case.
     return first === 'lapsed'
-      ? possibleStepIf(isUndecidedCase(deriveProceedingsState(now)))
-      : nextStepIf(first && isReadyForPenaltyDecision(now))
+      ? markStepAsOptionalIf(isUndecidedCase(deriveProceedingsState(now)))
+      : markStepAsNextIf(first && isReadyForPenaltyDecision(now))
   },
   letter: 'optional',
   isOrder: true,
@@ -59,12 +59,12 @@ export const dischargedStep = defineStepKind({
   own: ['words'],
   asks: async (at) => ({
     way: ask.singleChoice(ask.translatedChoices('penalty.discharge', listDischargeGrounds(at))),
-    ...(await filing.returnAsks(at)),
+    ...(await filing.buildReinstatementQuestions(at)),
   }),
   async details(at, input, refuse) {
     const {way, letter} = input
     if (letter !== null && !at.fromPaper && findSuspensionInForce(at)) refuse('letter', 'penalty.problem.numbersItself')
-    const effect = findSuspensionInForce(at) && (await filing.releaseOf(at, input))
+    const effect = findSuspensionInForce(at) && (await filing.buildSanctionEndEffect(at, input))
     return {outcome: way === 'no-guilt' ? way : 'remitted', way, ...(effect && {effect})}
   },
   async problems(at, {details: {way, effect}, onDay}) {
@@ -73,8 +73,15 @@ export const dischargedStep = defineStepKind({
     const misread = validateRecordedResolution(at)
     if (misread.length > 0) return misread
     const lastDay = way === 'lapsed' ? await findPenaltyDeadlineAfterLeaving(at) : null
-    if (lastDay !== null && onDay <= lastDay) return [filing.problemAt('way', 'notLapsed', {day: lastDay})]
-    return effect ? filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)) : []
+    if (lastDay !== null && onDay <= lastDay) return [filing.buildPenaltyFieldError('way', 'notLapsed', {day: lastDay})]
+    return effect
+      ? filing.validateDisciplinaryOrderEffect(
+          at,
+          onDay,
+          {kind: 'bring-back', effect},
+          filing.getStatusAfterSuspensionOrDismissal(at),
+        )
+      : []
   },
   paper(at, {details, words: text}, {way}) {
     const [section, order] = orderTextsByGround[way]
@@ -100,11 +107,11 @@ export const dischargedStep = defineStepKind({
           เหตุผล: say.buildParagraphBlocks(text),
           การอ้างอำนาจ: say.formatAuthorityClause(sections, say.listDecisionCitations(at)),
           ข้อสั่งการ: order,
-          การกลับเข้ารับราชการ: filing.returnText(at, details.effect) ?? '',
+          การกลับเข้ารับราชการ: filing.formatReturnToWorkSentence(at, details.effect) ?? '',
         },
       }),
     }
   },
-  revert: filing.revert,
-  done: (tx, at, step) => filing.release(tx, at, step),
+  revert: filing.revertRegisteredOrder,
+  done: (tx, at, step) => filing.registerSuspensionEnd(tx, at, step),
 })

@@ -14,7 +14,7 @@ import {
   findSuspensionInForce,
   isSeriousPenalty,
 } from './case-status.ts'
-import {citedAs, effectiveFromText, returnText} from './filing.ts'
+import {formatDocketDocumentCitation, formatEffectiveFromClause, formatReturnToWorkSentence} from './filing.ts'
 import {loadPenaltyParameters, type PenaltyParameters} from './numbers.ts'
 import * as say from './wording.ts'
 
@@ -70,14 +70,16 @@ export async function buildPenaltyDocument(
   const suspension = findSuspensionInForce(at)
   const wealth = determineProceedingsBasis(at) === 'nacc-unusual-wealth'
   const grounds = ruling ? [say.formatRulingCitation(at, ruling)] : say.listDecisionCitations(at)
-  const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''
+  const cancels = old
+    ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${formatDocketDocumentCitation(old)} และ`
+    : ''
   // The date of a return to work does not change the start of a reprimand or a salary deduction (DP-26).
   const from = penalty === 'ภาคทัณฑ์' ? (since ?? null) : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
   const terms = say.formatPenaltyTerms(details)
   const particulars = [
     terms && `ในอัตรา${terms}`,
     say.formatSalaryCutAmount(details),
-    since && details.cutAMonth !== null ? say.formatSalaryCutMonths(details, since) : effectiveFromText({from}),
+    since && details.cutAMonth !== null ? say.formatSalaryCutMonths(details, since) : formatEffectiveFromClause({from}),
   ]
   return {
     form: 'order',
@@ -100,7 +102,9 @@ export async function buildPenaltyDocument(
         การอ้างอำนาจ: say.formatAuthorityClause(getAuthorisingSection(at, serious, ruling !== undefined), grounds),
         ข้อสั่งการ: `${cancels}${formatPenaltyClause(at, penalty, particulars.filter(Boolean).join(' '))}`,
         ผลต่อการรับราชการ:
-          (serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnText(at, effect)) ?? '',
+          (serious
+            ? suspension && `คำสั่ง${formatDocketDocumentCitation(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้`
+            : formatReturnToWorkSentence(at, effect)) ?? '',
         ผลต่อเงินเดือน: formatPayRestoration(at, true) ?? '',
         สิทธิอุทธรณ์: formatAppealRights(at, ruling, await loadPenaltyParameters(at, at.today)),
       },

@@ -14,7 +14,7 @@ import {
   isSeriousOffence,
 } from '../branch/basis.ts'
 import type {DocketStepDetails, PersonnelFileEffect} from '../docket/details.ts'
-import {findLastStep, listStepsEver} from '../docket/state.ts'
+import {findLastStep, listStepsAcrossRestarts} from '../docket/state.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {findResolvedPenalty, validateRateAgainstResolution, validateRecordedResolution} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
@@ -45,7 +45,7 @@ export function calculateSalaryCut(salary: number, percent: number, step: number
   return (hundredths - (hundredths % (step * 100))) / 100
 }
 
-const {problemAt} = filing
+const {buildPenaltyFieldError} = filing
 
 /**
  * Lists the penalties that the governor may impose. There is only one if a ruling, resolution or finding binds the
@@ -67,7 +67,9 @@ export async function findPenaltyDeadlineAfterLeaving(at: DocketStepContext): Pr
   const left = findAccusedLeavingDate(at)
   if (left === null || findAntiCorruptionFinding(at)) return null
   const {dueOn} = await loadDisciplineLaw(at)
-  const quashed = listStepsEver(at, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
+  const quashed = listStepsAcrossRestarts(at, 'appeal-decided').findLast(
+    ({details}) => details.outcome === 'quashed-procedure',
+  )
   return quashed && left <= quashed.onDay
     ? dueOn('finishAnew', {quashedForProcedureOn: quashed.onDay})
     : dueOn('punishAfterLeaving', {officialLeftOn: left})
@@ -92,7 +94,7 @@ async function validatePenaltySection(
   if (serious && determineProceedingsBasis(at) === 'nacc-unusual-wealth')
     return parseCitedSections(section)[0] === unusualWealthSection
       ? []
-      : [problemAt('section', 'wealthSection', {section: unusualWealthSection})]
+      : [buildPenaltyFieldError('section', 'wealthSection', {section: unusualWealthSection})]
   const message = validateOffenceSection(section, serious, await loadOffenceSections(at, serious))
   return message ? [{field: 'section', message}] : []
 }
@@ -106,7 +108,7 @@ function validateReducedRate(at: DocketStepContext, details: DocketStepDetails['
   const ruling = findLastBindingRuling(at)?.step
   const isReduced = ruling?.kind === 'appeal-decided' && ruling.details.outcome === 'reduced'
   if (!old || !isReduced || comparePenaltyTerms(details, old) < 0) return []
-  return [problemAt('cutPercent', 'notLower', {was: penaltyText(old)})]
+  return [buildPenaltyFieldError('cutPercent', 'notLower', {was: penaltyText(old)})]
 }
 
 /**
@@ -115,8 +117,8 @@ function validateReducedRate(at: DocketStepContext, details: DocketStepDetails['
  */
 async function loadBaseSalary(at: DocketStepContext, since: Day | undefined): Promise<number | null> {
   const earlier = since && findPenaltyInForce(at)?.details.salary
-  const filed = (await filing.fileOf(at, since))?.salary
-  return earlier || (filed ? filed + filing.reductionOf(at) : null)
+  const filed = (await filing.loadAccusedPersonnelData(at, since))?.salary
+  return earlier || (filed ? filed + filing.getMonthlySalaryReduction(at) : null)
 }
 
 /**
@@ -130,8 +132,8 @@ function getDefaultEffectiveFrom(
 ): PersonnelFileEffect['from'] {
   const becomes = getStatusAfterPenalty(at, penalty)
   if (!since) return isSalaryPenalty(penalty) && becomes === null ? 'month' : null
-  if (becomes !== null) return filing.dismissedOn(at) ?? null
-  return isSalaryPenalty(penalty) || filing.reductionOf(at) > 0 ? filing.firstOfMonth(since) : since
+  if (becomes !== null) return filing.findDismissalDate(at) ?? null
+  return isSalaryPenalty(penalty) || filing.getMonthlySalaryReduction(at) > 0 ? filing.toFirstDayOfMonth(since) : since
 }
 
 const isSalaryPenalty = (penalty: Penalty) => penalty === 'ตัดเงินเดือน' || penalty === 'ลดเงินเดือน'
@@ -157,7 +159,7 @@ const paperReductionQuestions = {
 async function buildPenaltyQuestions(at: DocketStepContext) {
   const choices = listPermittedPenalties(at)
   const law = await loadPenaltyParameters(at, at.today)
-  const file = await filing.fileOf(at)
+  const file = await filing.loadAccusedPersonnelData(at)
   const help = `penalty.penalty-ordered.${choices.length === 1 ? 'bound' : 'free'}`
   const isSlight = choices.includes('ภาคทัณฑ์') && choices.length > 1
   const serious = choices.some(isSeriousPenalty)
@@ -180,7 +182,9 @@ async function buildPenaltyQuestions(at: DocketStepContext) {
     }),
     ...(choices.some(isSalaryPenalty) && !file?.salary && {salary: salaryQuestion}),
     ...(at.fromPaper && choices.includes('ลดเงินเดือน') && Boolean(file?.salary) && paperReductionQuestions),
-    ...(serious ? !isLowered && {effectiveOn: filing.effectiveOnAsk('penalty.outOn')} : await filing.returnAsks(at)),
+    ...(serious
+      ? !isLowered && {effectiveOn: filing.buildEffectiveDateQuestion('penalty.outOn')}
+      : await filing.buildReinstatementQuestions(at)),
   }
   return {
     penalty: ask.singleChoice(
@@ -193,12 +197,12 @@ async function buildPenaltyQuestions(at: DocketStepContext) {
       help: `penalty.penalty-ordered.${serious ? 'sectionHelp' : 'minorSectionHelp'}`,
       first: suggestOffenceSection(at, serious),
     }),
-    ...(more as Required<typeof more> & Awaited<ReturnType<typeof filing.returnAsks>>),
+    ...(more as Required<typeof more> & Awaited<ReturnType<typeof filing.buildReinstatementQuestions>>),
   }
 }
 
 const getStatusAfterPenalty = (now: DocketSnapshot, penalty: Penalty): PersonnelFileEffect['becomes'] =>
-  isSeriousPenalty(penalty) ? 'out' : filing.afterwards(now)
+  isSeriousPenalty(penalty) ? 'out' : filing.getStatusAfterSuspensionOrDismissal(now)
 
 const toDisciplinaryOrder = ({penalty, cutAMonth, cutMonths, effect}: DocketStepDetails['penalty-ordered']) => ({
   kind: 'punish' as const,
@@ -213,19 +217,25 @@ async function validatePenaltyOrder(
   const {penalty, since} = details
   if (!listPermittedPenalties(at).includes(penalty) || since !== findRetroactivePenaltyDate(at, details))
     return [{field: '', message: {key: 'docket.problem.overtaken'}}]
-  const plan = await filing.planOf(at, onDay, toDisciplinaryOrder(details))
+  const plan = await filing.previewPersonnelFileChanges(at, onDay, toDisciplinaryOrder(details))
   if (!findStepRequiredByRuling(at)) {
     const lastDay = await findPenaltyDeadlineAfterLeaving(at)
     const resolvedOn = findLastStep(at, 'resolved')?.onDay ?? ''
     const misread = [...validateRecordedResolution(at), ...validateRateAgainstResolution(at, details)]
     if (misread.length > 0) return misread
-    if (plan?.hasLeft && findAccusedLeavingDate(at) === null) return [problemAt('', 'leftUnrecorded')]
+    if (plan?.hasLeft && findAccusedLeavingDate(at) === null) return [buildPenaltyFieldError('', 'leftUnrecorded')]
     // Reject a new penalty order once the time limit for punishment has passed. An order that was already signed late
     // on paper is accepted, and a compliance rule reports the breach.
-    if (!at.fromPaper && lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]
-    if (onDay < resolvedOn) return [problemAt('', 'beforeResolution', {day: resolvedOn})]
+    if (!at.fromPaper && lastDay !== null && onDay > lastDay)
+      return [buildPenaltyFieldError('', 'lapsed', {day: lastDay})]
+    if (onDay < resolvedOn) return [buildPenaltyFieldError('', 'beforeResolution', {day: resolvedOn})]
   }
-  return filing.problemsOfEffect(at, onDay, toDisciplinaryOrder(details), getStatusAfterPenalty(at, penalty))
+  return filing.validateDisciplinaryOrderEffect(
+    at,
+    onDay,
+    toDisciplinaryOrder(details),
+    getStatusAfterPenalty(at, penalty),
+  )
 }
 
 export const penaltyOrderedStep = defineStepKind({
@@ -274,11 +284,13 @@ export const penaltyOrderedStep = defineStepKind({
     if (isSalaryPenalty(penalty) && cutPercent && !percents[penalty].includes(cutPercent))
       refuse('cutPercent', 'form.choiceUnknown')
     const cutAMonth = salary && cutPercent ? calculateSalaryCut(salary, cutPercent, step) : null
-    const effect = await filing.withReturn(at, {
+    const effect = await filing.addReturnToWorkFlag(at, {
       becomes: getStatusAfterPenalty(at, penalty),
       from: effectiveOn ?? getDefaultEffectiveFrom(at, penalty, since),
       positionNumber,
-      salaryBy: alreadyReduced ? 0 : filing.reductionOf(at) - (penalty === 'ลดเงินเดือน' ? (cutAMonth ?? 0) : 0),
+      salaryBy: alreadyReduced
+        ? 0
+        : filing.getMonthlySalaryReduction(at) - (penalty === 'ลดเงินเดือน' ? (cutAMonth ?? 0) : 0),
     })
     const section = input.section.replace(/^(มาตรา|ม\.)\s*/, '')
     const links = {replacesStepId: findPenaltyInForce(at)?.id ?? null, orderId: null, ...(since && {since})}
@@ -298,19 +310,19 @@ export const penaltyOrderedStep = defineStepKind({
     ...validateReducedRate(at, draft.details),
     ...(await validatePenaltyOrder(at, draft)),
   ],
-  outdated: filing.otherSalary,
+  outdated: filing.salaryMismatchWarnings,
   says(_at, {details}, answers) {
     const amount = formatSalaryCutAmount(details)
     return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
   },
   paper: buildPenaltyDocument,
-  revert: filing.revert,
+  revert: filing.revertRegisteredOrder,
   async done(tx, at, step) {
     const {details} = step
-    const replaced = listStepsEver(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
-    const orderId = await filing.enter(tx, at, step, {
+    const replaced = listStepsAcrossRestarts(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
+    const orderId = await filing.registerDisciplinaryOrder(tx, at, step, {
       ...toDisciplinaryOrder(details),
-      effect: await filing.signedEffect(at, step),
+      effect: await filing.calculateSignedPenaltyEffect(at, step),
       subject: `ลงโทษ${penaltyText(details)}`,
       cites: `${getAuthorisingSection(at, details.serious, findLastBindingRuling(at) !== undefined)} แห่ง${civilServiceAct} เพราะกระทำ${offenceText(details)}`,
       cancels: replaced?.details.orderId ?? null,

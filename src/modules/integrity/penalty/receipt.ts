@@ -1,21 +1,21 @@
 // The docket steps that notify the punished official and the paying office of a penalty.
 
 import {findPayingOffice} from '#modules/personnel'
-import {deriveProceedingsState, listStepsEver} from '../docket/state.ts'
+import {deriveProceedingsState, listStepsAcrossRestarts} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, signerNamePlaceholder, thai} from '../step/paper.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, signerNamePlaceholder, thai} from '../step/paper.ts'
 import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {defineStepKind, nextStepIf} from '../step/step.ts'
+import {defineStepKind, markStepAsNextIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
   findOrderAwaitingPayerNotice,
   findPenaltyInForce,
-  findPenaltyService,
+  findPenaltyServedStep,
   findStepRequiredByRuling,
   isCaseTerminated,
 } from './case-status.ts'
-import {citedAs} from './filing.ts'
+import {formatDocketDocumentCitation} from './filing.ts'
 import * as say from './wording.ts'
 import {formatAccusedWithPost, penaltyName} from './wording.ts'
 
@@ -26,8 +26,11 @@ export const penaltyServedStep = defineStepKind({
   about: 'accused',
   by: 'edit',
   when: (now) =>
-    nextStepIf(
-      findPenaltyInForce(now) && !findPenaltyService(now) && !findStepRequiredByRuling(now) && !isCaseTerminated(now),
+    markStepAsNextIf(
+      findPenaltyInForce(now) &&
+        !findPenaltyServedStep(now) &&
+        !findStepRequiredByRuling(now) &&
+        !isCaseTerminated(now),
     ),
   earliest: (now) => findPenaltyInForce(now)?.onDay,
   files: 'optional',
@@ -45,9 +48,9 @@ export const penaltyServedStep = defineStepKind({
     return {
       form: 'record',
       title: 'บันทึกการแจ้งคำสั่งลงโทษ',
-      opening: `ได้แจ้งคำสั่งลงโทษ${order && `${penaltyName(order.details.penalty)} ${citedAs(order)}`} พร้อมสำเนาคำสั่ง แก่ ${formatAccusedWithPost(at)} ดังนี้`,
+      opening: `ได้แจ้งคำสั่งลงโทษ${order && `${penaltyName(order.details.penalty)} ${formatDocketDocumentCitation(order)}`} พร้อมสำเนาคำสั่ง แก่ ${formatAccusedWithPost(at)} ดังนี้`,
       blocks: [
-        buildStepFactsBlock({
+        buildStepLabelledValuesBlock({
           วิธีแจ้ง: thai(`serving.ways.${way}`),
           วันที่แจ้งหรือส่ง: formatDocketDocumentDate(onDay),
           เลขที่ไปรษณีย์ลงทะเบียน: posted,
@@ -80,7 +83,7 @@ export const payerNotifiedStep = defineStepKind({
   },
   details: (_at, {to}) => ({to}),
   async paper(at, {details: {to}}) {
-    const [order, earlier] = listStepsEver(at, 'penalty-ordered', 'penalty-cancelled').toReversed()
+    const [order, earlier] = listStepsAcrossRestarts(at, 'penalty-ordered', 'penalty-cancelled').toReversed()
     const pay = order?.kind === 'penalty-ordered' && say.formatPayEffect(order.details, order.onDay)
     const ended = earlier?.kind === 'penalty-ordered' && earlier.details.cutAMonth ? earlier : null
     return {
@@ -94,11 +97,11 @@ export const payerNotifiedStep = defineStepKind({
           {ผลต่อเงินเดือน}
           จึงเรียนมาเพื่อโปรดดำเนินการเบิกจ่ายให้เป็นไปตามคำสั่งต่อไป`,
         required: {
-          เลขที่และวันที่ของคำสั่ง: order ? citedAs(order) : '',
+          เลขที่และวันที่ของคำสั่ง: order ? formatDocketDocumentCitation(order) : '',
           ผู้ถูกลงโทษ: say.formatAccusedWithPost(at),
           ผลต่อเงินเดือน: say.buildParagraphBlocks(
             ended &&
-              `ยกเลิกการ${ended.details.penalty}ตามคำสั่ง${citedAs(ended)} และให้คืนเงินที่หักไว้แล้ว${pay ? ' โดยหักกลบกับเงินตามคำสั่งใหม่' : ''}`,
+              `ยกเลิกการ${ended.details.penalty}ตามคำสั่ง${formatDocketDocumentCitation(ended)} และให้คืนเงินที่หักไว้แล้ว${pay ? ' โดยหักกลบกับเงินตามคำสั่งใหม่' : ''}`,
             pay && `ให้${order.details.penalty} ${pay}`,
           ),
         },

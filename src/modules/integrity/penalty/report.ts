@@ -4,19 +4,19 @@ import {penalties} from '#modules/committee'
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {alertUnsignedEnding} from '../docket/oversight.ts'
+import {alertCaseEndedWithoutSignature} from '../docket/oversight.ts'
 import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {findReportingAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildAccusationQuestion, buildStepFactsBlock, describeAccusation, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, nextStepIf} from '../step/step.ts'
+import {buildAccusationQuestion, buildStepLabelledValuesBlock, describeAccusation, thai} from '../step/paper.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsNextIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
   findCaseDecision,
   findDecisionReport,
   findOrderAwaitingPayerNotice,
   findPenaltyInForce,
-  findPenaltyService,
+  findPenaltyServedStep,
   findPendingAppeal,
   findStepRequiredByRuling,
   findSuspensionInForce,
@@ -24,7 +24,7 @@ import {
   isLaterStep,
   isSeriousPenalty,
 } from './case-status.ts'
-import {citedAs} from './filing.ts'
+import {formatDocketDocumentCitation} from './filing.ts'
 import * as say from './wording.ts'
 
 const commonStepOptions = {area: 'penalty', about: 'accused', by: 'edit'} as const
@@ -36,7 +36,7 @@ function describeDecision(now: DocketSnapshot, step: DocketStep): string {
   if (step.kind === 'discharged') return thai(`penalty.discharge.${step.details.way ?? 'no-guilt'}`)
   if (step.kind !== 'penalty-ordered') return 'ยุติเรื่อง เพราะกรณีไม่มีมูล'
   const since = findLastStep(now, 'penalty-ordered', 'penalty-cancelled')
-  const later = since?.id === step.id || !since ? '' : ` (ต่อมายกเลิกโดยคำสั่ง${citedAs(since)})`
+  const later = since?.id === step.id || !since ? '' : ` (ต่อมายกเลิกโดยคำสั่ง${formatDocketDocumentCitation(since)})`
   return `ลงโทษ${say.penaltyText(step.details)} ${say.offenceText(step.details)}${later}`
 }
 
@@ -45,7 +45,7 @@ export const decisionReportedStep = defineStepKind({
   kind: 'reported-up',
   signed: true,
   when: (now) =>
-    nextStepIf(
+    markStepAsNextIf(
       findCaseDecision(now) &&
         !findDecisionReport(now) &&
         !isCaseTerminated(now) &&
@@ -82,10 +82,10 @@ export const decisionReportedStep = defineStepKind({
         required: {
           ผู้ถูกกล่าวหา: say.formatAccusedWithPost(at),
           ผลการดำเนินการ: [
-            buildStepFactsBlock({
+            buildStepLabelledValuesBlock({
               เรื่องที่กล่าวหา: matter ?? describeAccusation(at),
               ผลการดำเนินการ: describeDecision(at, decision),
-              คำสั่งหรือหนังสือ: citedAs(decision),
+              คำสั่งหรือหนังสือ: formatDocketDocumentCitation(decision),
               สั่งตาม: say.listDecisionCitations(at).join(' และ'),
             }),
           ],
@@ -152,7 +152,7 @@ export const caseClosedStep = defineStepKind({
       findSuspensionInForce(now) ||
       findPendingAppeal(now) ||
       findOrderAwaitingPayerNotice(now) ||
-      (findPenaltyInForce(now) && !findPenaltyService(now))
+      (findPenaltyInForce(now) && !findPenaltyServedStep(now))
     if (
       !findDecisionReport(now) ||
       isOpen ||
@@ -173,6 +173,6 @@ export const caseClosedStep = defineStepKind({
     // Raise an alert only if a ruling has not been carried out. Otherwise, closing merely files a decision that was
     // signed and reported.
     if (findStepRequiredByRuling({...at, steps: at.steps.filter(({id}) => id !== step.id)}))
-      await alertUnsignedEnding(tx, at, step)
+      await alertCaseEndedWithoutSignature(tx, at, step)
   },
 })

@@ -2,10 +2,15 @@
 // the official.
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate, isSeriousOffence} from '../branch/basis.ts'
-import {deriveProceedingsState, isUndecidedCase, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {
+  deriveProceedingsState,
+  isUndecidedCase,
+  listStepsAcrossRestarts,
+  type ProceedingsView,
+} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {findSuspensionInForce, isLaterStep} from './case-status.ts'
 import * as filing from './filing.ts'
@@ -17,8 +22,13 @@ const commonStepOptions = {area: 'penalty', about: 'accused', by: 'edit', own: [
 const isCaseUndecided = (now: ProceedingsView) => isUndecidedCase(deriveProceedingsState(now))
 const getSuspensionVerb = (removed: boolean | undefined) => (removed ? 'ออกจากราชการไว้ก่อน' : 'พักราชการ')
 const formatSuspensionTitle = (removed: boolean | undefined) => `ให้${getSuspensionVerb(removed)}`
-const toDisciplinaryOrder = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
-  ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
+const toDisciplinaryOrder = ({
+  removed,
+  effect,
+}: {
+  removed?: boolean
+  effect?: filing.DisciplinaryOrderTerms['effect']
+}) => ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
 
 /**
  * Builds the form question for the cause of a suspension. The value `criminal` covers both criminal grounds; it is
@@ -38,21 +48,21 @@ export const suspendedStep = defineStepKind({
   signed: true,
   handed: true,
   when: (now) =>
-    possibleStepIf(isCaseUndecided(now) && !findSuspensionInForce(now) && findAccusedLeavingDate(now) === null),
+    markStepAsOptionalIf(isCaseUndecided(now) && !findSuspensionInForce(now) && findAccusedLeavingDate(now) === null),
   words: 'required',
   asks: (at) => ({
     how: ask.singleChoice(ask.translatedChoices('penalty.how', ['suspended', 'removed']), {first: 'suspended'}),
     cause: buildCauseQuestion(at),
     ground: ask.singleChoice(ask.translatedChoices('penalty.ground', ['disturbs', 'held', 'other'])),
     otherGround: ask.optionalText(500),
-    effectiveOn: filing.effectiveOnAsk('penalty.suspended.effectiveOn'),
+    effectiveOn: filing.buildEffectiveDateQuestion('penalty.suspended.effectiveOn'),
   }),
   details(_at, {how, ground, otherGround, effectiveOn}, refuse) {
     if (ground === 'other' && otherGround === null) refuse('otherGround', 'penalty.problem.otherGround')
     return {orderId: null, removed: how === 'removed', effect: {becomes: how, from: effectiveOn}}
   },
   problems: (at, {details, onDay}) =>
-    filing.problemsOfEffect(at, onDay, toDisciplinaryOrder(details), details.effect?.becomes ?? null),
+    filing.validateDisciplinaryOrderEffect(at, onDay, toDisciplinaryOrder(details), details.effect?.becomes ?? null),
   async paper(at, {details: {removed, effect}, words: text}, {cause, ground, otherGround}) {
     const why = ground === 'other' ? otherGround : thai(`penalty.ground.${ground}`)
     const {grievance} = await loadPenaltyParameters(at, at.today)
@@ -73,16 +83,18 @@ export const suspendedStep = defineStepKind({
           ข้อเท็จจริง: say.buildParagraphBlocks(text),
           เหตุที่สั่ง: why ?? '',
           ข้อสั่งการ: wasNameless ? formatSuspensionTitle(removed) : `ให้ ${at.who?.name} ${getSuspensionVerb(removed)}`,
-          วันที่มีผล: effect ? filing.effectiveFromText(effect) : '',
+          วันที่มีผล: effect ? filing.formatEffectiveFromClause(effect) : '',
           สิทธิร้องทุกข์: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${civilServiceAct}`,
         },
       }),
     }
   },
-  revert: filing.revert,
+  revert: filing.revertRegisteredOrder,
   async done(tx, at, step) {
     const payload = {subject: formatSuspensionTitle(step.details.removed), cites: `มาตรา 101 แห่ง${civilServiceAct}`}
-    return {orderId: await filing.enter(tx, at, step, {...toDisciplinaryOrder(step.details), ...payload})}
+    return {
+      orderId: await filing.registerDisciplinaryOrder(tx, at, step, {...toDisciplinaryOrder(step.details), ...payload}),
+    }
   },
 })
 
@@ -91,7 +103,7 @@ export const suspendedStep = defineStepKind({
  * passes to another disciplinary authority.
  */
 export function mustEndSuspension(now: ProceedingsView): boolean {
-  const review = listStepsEver(now, 'suspension-reviewed').at(-1)
+  const review = listStepsAcrossRestarts(now, 'suspension-reviewed').at(-1)
   if (review?.details.stillNeeded === false && isLaterStep(review, findSuspensionInForce(now))) return true
   return (
     findAccusedLeavingDate(now) !== null ||
@@ -102,7 +114,7 @@ export function mustEndSuspension(now: ProceedingsView): boolean {
 export const suspensionReviewedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'suspension-reviewed',
-  when: (now) => possibleStepIf(findSuspensionInForce(now) && isCaseUndecided(now)),
+  when: (now) => markStepAsOptionalIf(findSuspensionInForce(now) && isCaseUndecided(now)),
   earliest: (now) => findSuspensionInForce(now)?.onDay,
   words: 'required',
   files: 'optional',
@@ -131,16 +143,21 @@ export const reinstatedStep = defineStepKind({
   handed: true,
   when: (now) => findSuspensionInForce(now) !== undefined && (mustEndSuspension(now) ? 'next' : 'possible'),
   words: 'required',
-  asks: filing.returnAsks,
+  asks: filing.buildReinstatementQuestions,
   async details(at, input) {
-    const effect = await filing.releaseOf(at, input)
+    const effect = await filing.buildSanctionEndEffect(at, input)
     return {backOn: effect.from ?? at.today, orderId: null, effect}
   },
   problems: (at, {details: {effect}, onDay}) =>
-    filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)),
+    filing.validateDisciplinaryOrderEffect(
+      at,
+      onDay,
+      {kind: 'bring-back', effect},
+      filing.getStatusAfterSuspensionOrDismissal(at),
+    ),
   paper: (at, {details: {effect}, words: text}) => ({
     form: 'order',
-    title: effect ? filing.describeReturn(effect).subject : '',
+    title: effect ? filing.describeSuspensionEnd(effect).subject : '',
     ...buildStepDocumentBody(at, 'brought-back', {
       shipped: `
           ตามที่ได้สั่งให้${suspensionClause(at)} นั้น ${reasonLeadIn(at)}
@@ -149,16 +166,20 @@ export const reinstatedStep = defineStepKind({
       required: {
         ผู้ถูกสั่ง: say.formatAccusedWithPost(at),
         เหตุผล: say.buildParagraphBlocks(text),
-        ข้อสั่งการ: filing.returnText(at, effect) ?? '',
+        ข้อสั่งการ: filing.formatReturnToWorkSentence(at, effect) ?? '',
       },
       optional: {ข้อสั่งการเดิม: getSuspensionVerb(findSuspensionInForce(at)?.details.removed)},
     }),
   }),
-  revert: filing.revert,
+  revert: filing.revertRegisteredOrder,
   async done(tx, at, step) {
     const {effect} = step.details
     if (!effect) return
-    const orderId = await filing.enter(tx, at, step, {kind: 'bring-back', effect, ...filing.describeReturn(effect)})
+    const orderId = await filing.registerDisciplinaryOrder(tx, at, step, {
+      kind: 'bring-back',
+      effect,
+      ...filing.describeSuspensionEnd(effect),
+    })
     return {orderId, backOn: effect.from ?? step.onDay}
   },
 })

@@ -6,11 +6,11 @@ import {addMonths, type Day, formatBaht, formatMonth} from '#thai'
 import {civilServiceAct} from '../acts.ts'
 import {determineProceedingsBasis, findAntiCorruptionFinding} from '../branch/basis.ts'
 import type {DocketStepDetails} from '../docket/details.ts'
-import {findLastStep, listStepsEver} from '../docket/state.ts'
+import {findLastStep, listStepsAcrossRestarts} from '../docket/state.ts'
 import {formatNameWithPost, thai} from '../step/paper.ts'
 import type {DocketSnapshot} from '../step/step.ts'
 import {type BindingRuling, isSeriousPenalty} from './case-status.ts'
-import {citedAs} from './filing.ts'
+import {formatDocketDocumentCitation} from './filing.ts'
 
 export const formatAccusedWithPost = ({who}: DocketSnapshot): string => (who ? formatNameWithPost(who) : '')
 
@@ -58,13 +58,13 @@ export const offenceText = ({serious, section}: Pick<PenaltyDetails, 'serious' |
   `ความผิดวินัย${serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง'} ตามมาตรา ${section}`
 
 export function formatRulingCitation(now: DocketSnapshot, {by, step}: BindingRuling): string {
-  const superior = listStepsEver(now, 'reported-up').at(-1)?.details.to ?? 'ministry-subcommittee'
+  const superior = listStepsAcrossRestarts(now, 'reported-up').at(-1)?.details.to ?? 'ministry-subcommittee'
   const whose = {
     superior: `มติ ${thai(`penalty.superior.${superior}`)}`,
     commission: 'คำวินิจฉัยของ ก.พ.ค.',
     court: 'คำพิพากษาของศาลปกครอง',
   }
-  return `${whose[by]} ${citedAs(step)}`
+  return `${whose[by]} ${formatDocketDocumentCitation(step)}`
 }
 
 /**
@@ -78,7 +78,7 @@ export function listDecisionCitations(now: DocketSnapshot): string[] {
     finding &&
       `มติชี้มูลของคณะกรรมการ ${determineProceedingsBasis(now) === 'pacc' ? 'ป.ป.ท.' : 'ป.ป.ช.'}${finding.letter ? ` ตามหนังสือที่ ${finding.letter}` : ''}`,
     resolved &&
-      `มติ ${thai(`penalty.subcommittee.${resolved.details.by}`)} ${citedAs(resolved).replace('ลงวันที่', 'เมื่อวันที่')}`,
+      `มติ ${thai(`penalty.subcommittee.${resolved.details.by}`)} ${formatDocketDocumentCitation(resolved).replace('ลงวันที่', 'เมื่อวันที่')}`,
   ].filter((each) => each !== undefined)
 }
 

@@ -1,7 +1,7 @@
 // Determines the title of the disciplinary authority over an accused, and who signs when a case involves the governor.
 
 import type {Deps, Reader, Translate} from '#core'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {mentionsFullName} from '../docket/concern.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {listDocketOfficeHolders, listRegisteredOfficeHolders} from '../docket/guard.store.ts'
@@ -54,7 +54,7 @@ export async function findGovernorSubstitute({db, deps, bars}: ExclusionContext)
 
 /** Returns true if the entered signer's name or title refers to a post holder who is excluded from the docket. */
 export async function isSignerBarred(at: ExclusionContext, signer: string): Promise<boolean> {
-  const written = searchText(signer)
+  const written = buildNormalisedSearchText(signer)
   // Treat the signer as the governor only if the text starts with the governor's title. The title also appears later in
   // signatures such as 'Deputy Governor, acting for the Governor'.
   if (/^\(?(ผู้ว่า|ผวจ)/.test(written) && (await findGovernorSubstitute(at))) return true

@@ -7,11 +7,11 @@ import {levelsByPositionType, type OfficialPositionSummary, personnelTypes, posi
 import type {AccusedPosition} from '../docket/details.ts'
 import {accusedRows} from '../docket/docket.store.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
-import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase, listStepsEver} from '../docket/state.ts'
+import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase, listStepsAcrossRestarts} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, possibleStepIf, type ReportFieldError} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, markStepAsOptionalIf, type ReportFieldError} from '../step/step.ts'
 import {formatDisciplinaryAuthority} from './commander.ts'
 import {civilServant, findDisciplinaryAuthority} from './power.ts'
 
@@ -51,7 +51,7 @@ export const buildPostQuestions = (post: AccusedPosition) => ({
  * Builds and validates position details from form input. If the entered agency matches that of a position in `known`,
  * its agency ID is reused.
  */
-export function postFromInput(
+export function parseAccusedPositionInput(
   input: ask.StepAnswers<ReturnType<typeof buildPostQuestions>>,
   known: AccusedPosition[],
   refuse: ReportFieldError,
@@ -72,7 +72,7 @@ export function postFromInput(
  */
 export async function syncAccusedPost(tx: Tx, at: DocketStepContext, before?: AccusedPosition): Promise<void> {
   const {docket, who} = at
-  const post = listStepsEver(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
+  const post = listStepsAcrossRestarts(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
   if (who && post && hasChangedFields(who, post))
     await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
 }
@@ -95,12 +95,12 @@ export const postStatedStep = defineStepKind({
     if (now.docket.kind !== 'complaint' || !now.who) return false
     const isWanted =
       findDisciplinaryAuthority(now.who).holder === null && (isAwaitingScreening(state) || isUndecidedCase(state))
-    return isWanted ? 'next' : possibleStepIf(!isFinalDocketState(state))
+    return isWanted ? 'next' : markStepAsOptionalIf(!isFinalDocketState(state))
   },
   asks: ({who}) => ({...buildPostQuestions(pickPostDetails(who as AccusedTable)), source: ask.text(240)}),
   details({who}, input, refuse) {
     const before = pickPostDetails(who as AccusedTable)
-    return {before, post: postFromInput(input, [before], refuse)}
+    return {before, post: parseAccusedPositionInput(input, [before], refuse)}
   },
   done: (tx, at) => syncAccusedPost(tx, at),
   revert: (tx, at, {details}) => syncAccusedPost(tx, at, details.before),

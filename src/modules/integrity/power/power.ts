@@ -1,7 +1,7 @@
 // Determines the disciplinary authority over an accused (Civil Service Act 2551, s.57), who appoints a joint inquiry
 // (s.94), and to whom the decision is reported (s.103). If the records are insufficient, the result is null rather than
 // a guess.
-import {governorPower} from '#modules/personnel'
+import {getGovernorAuthority} from '#modules/personnel'
 import type {Subcommittee, SupervisoryBody} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 
@@ -84,7 +84,7 @@ export function findDisciplinaryAuthority({
   if (personnelType !== civilServant) return buildAuthority('outside-act', null)
   const higher = seniorPositionAuthorities[`${positionType} ${level}`]
   if (higher) return buildAuthority(...higher)
-  const inProvince = governorPower({kind: personnelType, positionType, level, administration: 'provincial'})
+  const inProvince = getGovernorAuthority({kind: personnelType, positionType, level, administration: 'provincial'})
   if (inProvince?.discipline !== 'orders') return buildUnknownAuthority('positionLevel')
   if (administration === null) return buildUnknownAuthority('administration')
   if (administration === 'central') return buildAuthority('director-general', level === 'ชำนาญการพิเศษ' ? '(9)' : '(10)')

@@ -5,7 +5,7 @@ import {conflict, notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
 import {currentReceiptDate, newReceiptCode} from '#services/portal'
-import {addComplainant, sealComplainantUploads} from '../complainant/complainant.actions.ts'
+import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
 import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
 import type {ComplainantTable} from '../complainant/complainant.ts'
 import {decryptComplainantIdentity, redactComplainant} from '../complainant/complainant.ts'
@@ -67,7 +67,7 @@ export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTabl
   const {id} = (await loadDocketMergeChain(tx.db, sender.docketId)).at(-1) as DocketTable
   const dossier = await lockDocket(tx, id)
   if (isFinalDocketState(dossier.docket.state)) throw conflict('publicReport.problem.ended')
-  const uploads = await sealComplainantUploads(tx, deps.keys, sender.id, files)
+  const uploads = await quarantineComplainantUploads(tx, deps.keys, sender.id, files)
   const sealed = files.length - uploads.length
   const step: NewStep<'added'> = {
     kind: 'added',

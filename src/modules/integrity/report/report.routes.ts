@@ -6,14 +6,14 @@ import {buildRefusalNotice} from '#services/accounts'
 import {
   buildPortalFollowUpForm,
   type PortalSender,
-  type PortalTracking,
   portalFileFields,
   portalRoutes,
   prepareSecretSenderFiles,
+  type SubmissionTrackingContext,
   type SubmittedPortalForm,
 } from '#services/portal'
 import {readSetting} from '#services/settings'
-import {type Day, redactOtherPeople} from '#thai'
+import {createOtherPeopleRedactor, type Day} from '#thai'
 import {callout, field, parseFields, type Routes, show, translatorFor} from '#web'
 import {listDocketUpdatesForCentre} from '../centre/centre.ts'
 import {complainantByReceipt, listComplainants} from '../complainant/complainant.store.ts'
@@ -22,8 +22,8 @@ import {decryptComplainantIdentity} from '../complainant/complainant.ts'
 import {maxComplaintLength, publicComplaintFields, validateAnonymityChoice} from '../complaint/letter.ts'
 import {loadDossiers} from '../docket/docket.store.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
-import {findMissingReaderWarning, hasActiveCaseManager} from '../docket/readers.store.ts'
-import {listStepsEver} from '../docket/state.ts'
+import {findNoCaseManagerWarning, hasActiveCaseManager} from '../docket/readers.store.ts'
+import {listStepsAcrossRestarts} from '../docket/state.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {listMergedDocketIds} from '../screening/joined.store.ts'
 import {addToComplaint, loadDocketMergeChain, submitPublicComplaint} from './report.actions.ts'
@@ -67,12 +67,12 @@ async function listComplainantNotices(
   const people = writers.map((row) => decryptComplainantIdentity(keys, row))
   return dossiers.flatMap((dossier, at) => {
     const joinedAt = dossiers[at - 1]?.steps.findLast(({kind}) => kind === 'joined')?.id ?? ''
-    return listStepsEver({...dossier, who: null}, 'told')
+    return listStepsAcrossRestarts({...dossier, who: null}, 'told')
       .filter(({id, details}) => id > sender.id && (at === 0 || (details.what === 'result' && id > joinedAt)))
       .map(({onDay, details, words: text}) => ({
         onDay,
         what: t(`complainant.what.${details.what}`),
-        words: text && redactOtherPeople(text, people)(decryptComplainantIdentity(keys, sender)),
+        words: text && createOtherPeopleRedactor(text, people)(decryptComplainantIdentity(keys, sender)),
       }))
   })
 }
@@ -87,7 +87,7 @@ const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boo
 
 async function progressPage(
   {db, keys}: {db: Reader; keys: Keys},
-  {sender, visit, megabytes}: PortalTracking<ComplainantTable & PortalSender>,
+  {sender, visit, megabytes}: SubmissionTrackingContext<ComplainantTable & PortalSender>,
   sent: SubmittedPortalForm,
   today: Day,
   t: Translate,
@@ -123,7 +123,7 @@ async function progressPage(
 }
 
 export function publicComplaintRoutes(router: Routes, deps: Deps): void {
-  const warning = () => findMissingReaderWarning(deps.db, deps.clock.today())
+  const warning = () => findNoCaseManagerWarning(deps.db, deps.clock.today())
   portalRoutes(router, deps, {
     portal: complaintPortal,
     area: 'publicReport',

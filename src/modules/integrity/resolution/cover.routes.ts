@@ -20,7 +20,7 @@ import {docketPath, docketStepSubject, docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
 import {formatStepName} from '../step/step.page.ts'
 import {docketCoverPath} from './cover.ts'
 
@@ -29,7 +29,7 @@ export function docketCoverRoutes(router: Routes, deps: Deps): void {
 }
 
 function buildIntakeBlocks({docket, accused}: Dossier, files: number): DocumentBlock[] {
-  const entry = buildStepFactsBlock({
+  const entry = buildStepLabelledValuesBlock({
     วันที่รับเรื่อง: formatDocketDocumentDate(docket.receivedOn),
     ช่องทาง: [thai(`docket.channel.${docket.channel}`), docket.sender, docket.letter].filter(Boolean).join(' '),
     ผู้ร้อง: docket.kind === 'complaint' ? (docket.anonymous === 1 ? 'ไม่ลงชื่อ' : 'ไม่แสดงในแฟ้ม') : null,

@@ -23,14 +23,14 @@ import {
   refreshDocketAccess,
 } from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
-import {deriveProceedingsState, findLastStep, listStepsEver} from '../docket/state.ts'
+import {deriveProceedingsState, findLastStep, listStepsAcrossRestarts} from '../docket/state.ts'
 import type {DocketBarTable} from '../docket/tables.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
 import {findCommitteeAnswerStep, getSubcommitteeAnswer} from './resolution.ts'
 
 export async function syncResolutions(tx: Tx, deps: Deps, ids: readonly string[]): Promise<void> {
   for (const id of ids) {
-    const sent = listStepsEver({...(await lockDocket(tx, id)), who: null}, 'sent-to-committee')
+    const sent = listStepsAcrossRestarts({...(await lockDocket(tx, id)), who: null}, 'sent-to-committee')
     for (const step of sent) {
       const matter = async () => (await listOfferedMatters(tx.db, docketStepSubject, [step.id]))[0] as OfferedMatter
       if (!(await matter())) continue

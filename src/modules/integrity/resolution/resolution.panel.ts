@@ -16,13 +16,17 @@ import type {Dossier} from '../docket/dossier.ts'
 import {isBarredFromDocket} from '../docket/guard.ts'
 import {peopleFormPath} from '../docket/people/people.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {listStepsEver} from '../docket/state.ts'
+import {listStepsAcrossRestarts} from '../docket/state.ts'
 import {findUnconfirmedAccounts, listMembersAwaitingConfirmation, memberAccountConfirmationForm} from './admission.ts'
 import {findDocketUnlessExcluded} from './item-file.store.ts'
 import {caseBundlePath, findCommitteeAnswerStep, getSubcommitteeAnswer} from './resolution.ts'
 
 /** Returns true if the proposed agenda item is waiting, but no secretary is allowed to see it. */
-export const isOfferWithoutSecretary = async (of: {db: Reader; today: Day}, dossier: Dossier, matter: OfferedMatter) =>
+export const isProposalHiddenFromAllSecretaries = async (
+  of: {db: Reader; today: Day},
+  dossier: Dossier,
+  matter: OfferedMatter,
+) =>
   matter.offer.state === 'waiting' &&
   (await listMatterRecipients(of, matter)).every((person) => !person.keeps || isBarredFromDocket(dossier, person))
 
@@ -34,7 +38,7 @@ function getMatterStatus(matter: OfferedMatter): string {
 
 export const subcommitteeStatusSection: DocketSection = async ({deps: {db, clock}, caller, opened, t}) => {
   const sent = opened.accused.flatMap((who) => {
-    const step = listStepsEver({...opened, who}, 'sent-to-committee').at(-1)
+    const step = listStepsAcrossRestarts({...opened, who}, 'sent-to-committee').at(-1)
     return step?.details.to === 'province' ? [{who, step}] : []
   })
   const ids = sent.map(({step}) => step.id)
@@ -44,8 +48,10 @@ export const subcommitteeStatusSection: DocketSection = async ({deps: {db, clock
     const item = matter.items.at(-1)
     const matterStatus = getMatterStatus(matter)
     const whose = {...opened, who}
-    const isRead = listStepsEver(whose, 'resolved').some(({details}) => details.resolutionId === item?.resolutionId)
-    const unattended = await isOfferWithoutSecretary({db, today: clock.today()}, opened, matter)
+    const isRead = listStepsAcrossRestarts(whose, 'resolved').some(
+      ({details}) => details.resolutionId === item?.resolutionId,
+    )
+    const unattended = await isProposalHiddenFromAllSecretaries({db, today: clock.today()}, opened, matter)
     const warning = unattended
       ? 'unattended'
       : isRead && findCommitteeAnswerStep(whose, step)?.details.late

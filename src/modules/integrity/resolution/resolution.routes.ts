@@ -21,7 +21,7 @@ import {formatNameWithPost, stepTemplate, translateStepSummary} from '../step/pa
 import {findUnconfirmedAccounts} from './admission.ts'
 import {docketCoverRoutes} from './cover.routes.ts'
 import {findDocketUnlessExcluded} from './item-file.store.ts'
-import {isOfferWithoutSecretary} from './resolution.panel.ts'
+import {isProposalHiddenFromAllSecretaries} from './resolution.panel.ts'
 import {caseBundlePath, listCaseBundleSteps} from './resolution.ts'
 
 export function caseResolutionRoutes(router: Routes, deps: Deps): void {
@@ -81,7 +81,7 @@ async function requireMatterOfStep(db: Reader, {steps}: Dossier, stepId: string 
  */
 async function requireUnattendedOffer(now: {db: Reader; today: Day}, dossier: Dossier, stepId: string | undefined) {
   const matter = await requireMatterOfStep(now.db, dossier, stepId)
-  if (!(await isOfferWithoutSecretary(now, dossier, matter))) throw conflict('docket.problem.notNow')
+  if (!(await isProposalHiddenFromAllSecretaries(now, dossier, matter))) throw conflict('docket.problem.notNow')
   return matter.offer
 }
 

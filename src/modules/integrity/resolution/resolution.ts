@@ -4,14 +4,14 @@ import {translator} from '#core'
 import {formatResolutionText, type OfferedMatter} from '#modules/committee'
 import type {DocketStepDetails} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {findLastStep, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
 
 export const subcommitteeKind = 'ocsc-subcommittee'
 
 /** Returns the URL path of the case bundle that members read for an agenda item. */
 export const caseBundlePath = (itemId: string): string => `/integrity/items/${itemId}`
 
-export const goesOnAgenda = ({details}: Pick<DocketStep<'sent-to-committee'>, 'details'>): boolean =>
+export const needsProvincialAgendaItem = ({details}: Pick<DocketStep<'sent-to-committee'>, 'details'>): boolean =>
   details.to === 'province' && !details.decidedOutside
 
 /** Finds the sub-commission's latest answer to the referral made in the step `sent`. */
@@ -19,7 +19,7 @@ export const findCommitteeAnswerStep = (
   whose: ProceedingsView,
   sent: DocketStep,
 ): DocketStep<'committee-answered'> | undefined =>
-  listStepsEver(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
+  listStepsAcrossRestarts(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
 
 /**
  * Finds the provincial sub-commission's answer to the latest referral if the motion was carried, which lets the case
@@ -73,6 +73,6 @@ const caseBundleKinds: readonly DocketStep['kind'][] = [
 
 /** The steps that the committee reads about one accused. */
 export function listCaseBundleSteps(whose: ProceedingsView): DocketStep[] {
-  const ids = listStepsEver(whose, ...caseBundleKinds).map(({id}) => id)
+  const ids = listStepsAcrossRestarts(whose, ...caseBundleKinds).map(({id}) => id)
   return whose.steps.filter((step) => ids.includes(step.kind === 'amended' ? step.details.paperStepId : step.id))
 }

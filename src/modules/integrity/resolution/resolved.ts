@@ -10,8 +10,8 @@ import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {listDecisionCitations} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, nextStepIf} from '../step/step.ts'
-import {findCarriedResolution, goesOnAgenda} from './resolution.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsNextIf} from '../step/step.ts'
+import {findCarriedResolution, needsProvincialAgendaItem} from './resolution.ts'
 
 /**
  * The penalties allowed for each finding of guilt, with null for no penalty. The penalty for a minor offence may be
@@ -30,9 +30,9 @@ export const resolutionRecordedStep = defineStepKind({
   by: 'edit',
   when(now) {
     const sent = findLastStep(now, 'sent-to-committee')
-    return nextStepIf(
+    return markStepAsNextIf(
       deriveProceedingsState(now) === 'before-committee' &&
-        (!sent || !goesOnAgenda(sent) || findCarriedResolution(now)),
+        (!sent || !needsProvincialAgendaItem(sent) || findCarriedResolution(now)),
     )
   },
   letter: 'required',

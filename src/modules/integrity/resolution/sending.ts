@@ -1,7 +1,12 @@
 // The docket step for the disciplinary authority's letter that refers a case to the sub-commission (อ.ก.พ.; DP-20,
 // DP-21).
 
-import {committeeOfProvince, listOfferedMatters, offerSecretMatter, withdrawOfferedMatter} from '#modules/committee'
+import {
+  committeeOfProvince,
+  listOfferedMatters,
+  proposeSecretAgendaItem,
+  withdrawOfferedMatter,
+} from '#modules/committee'
 import {linesToBlocks} from '#services/approvals'
 import {civilServiceAct} from '../acts.ts'
 import {
@@ -19,16 +24,16 @@ import {findDisciplinaryAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {
   buildAccusationQuestion,
-  buildStepFactsBlock,
-  categoryName,
+  buildStepLabelledValuesBlock,
   describeAccusation,
+  formatComplaintCategoryInThai,
   formatDocketDocumentDate,
   formatNameWithPost,
   thai,
 } from '../step/paper.ts'
-import {type DocketSnapshot, type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {goesOnAgenda, subcommitteeKind} from './resolution.ts'
+import {needsProvincialAgendaItem, subcommitteeKind} from './resolution.ts'
 
 const subcommittees = ['province', 'department', 'ministry'] as const
 
@@ -59,7 +64,9 @@ async function loadSubcommitteeName(at: DocketStepContext, to: Subcommittee): Pr
  */
 function accusationText({docket, proposedText}: DocketStepContext, stated: string): string {
   const referring = `ที่ปรากฏตามสำนวนที่ส่งมาด้วย (ลักษณะเรื่อง: ${stated})`
-  return stated === categoryName(docket) && (proposedText?.includes(referring) ?? true) ? referring : stated
+  return stated === formatComplaintCategoryInThai(docket) && (proposedText?.includes(referring) ?? true)
+    ? referring
+    : stated
 }
 
 /**
@@ -85,7 +92,7 @@ export const sentToCommitteeStep = defineStepKind({
     // The governor may consider the offence serious even if the inquiry committee does not.
     return needsSubcommissionResolution(now)
       ? 'next'
-      : possibleStepIf(findLastStep(now, 'inquiry-ordered')?.details.serious)
+      : markStepAsOptionalIf(findLastStep(now, 'inquiry-ordered')?.details.serious)
   },
   letter: 'optional',
   words: 'required',
@@ -102,7 +109,7 @@ export const sentToCommitteeStep = defineStepKind({
     const own = findResponsibleSubcommittee(at)
     const refused = (key: string, values = {}) => [{field: 'to', message: {key: `verdict.problem.${key}`, values}}]
     if (own && own !== draft.details.to) return refused('notHis', {by: own})
-    return goesOnAgenda(draft) && !(await findProvincialSubcommittee(at)) ? refused('noCommittee') : []
+    return needsProvincialAgendaItem(draft) && !(await findProvincialSubcommittee(at)) ? refused('noCommittee') : []
   },
   async paper(at, {details, words: wording}, input) {
     const {who} = at
@@ -127,7 +134,7 @@ export const sentToCommitteeStep = defineStepKind({
           ผลการสอบสวน:
             report && opinion
               ? [
-                  buildStepFactsBlock({
+                  buildStepLabelledValuesBlock({
                     รายงานการสอบสวนลงวันที่: formatDocketDocumentDate(report.onDay),
                     ความเห็นของคณะกรรมการ: thai(`verdict.guilt.${opinion.guilt}`),
                     ฐานความผิด: opinion.section,
@@ -143,9 +150,9 @@ export const sentToCommitteeStep = defineStepKind({
     }
   },
   async done(tx, at, {id, details}) {
-    const committee = goesOnAgenda({details}) && (await findProvincialSubcommittee(at))
+    const committee = needsProvincialAgendaItem({details}) && (await findProvincialSubcommittee(at))
     const [offered] = await listOfferedMatters(tx.db, docketStepSubject, [id])
-    if (committee && !offered) await offerSecretMatter(tx, committee, {...genericAgendaItem, subjectId: id})
+    if (committee && !offered) await proposeSecretAgendaItem(tx, committee, {...genericAgendaItem, subjectId: id})
   },
   async revert(tx, at, {id}) {
     const [offered] = await listOfferedMatters(tx.db, docketStepSubject, [id])

@@ -10,13 +10,13 @@ import {
 } from '../branch/basis.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {findLastStep, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {findLastStep, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
 import {findCaseDecision, findPenaltyInForce} from '../penalty/case-status.ts'
 import {buildDisciplinaryCaseFacts, buildObjectionFacts, findSeriousInquiryOrder} from './case-facts.ts'
 import {buildAppealFacts, buildPenaltyFacts, getStepDate, listStepsAfter} from './facts.ts'
 
-export type CaseDuty = {
+export type CaseObligation = {
   /**
    * Returns the docket steps that gave rise to this legal obligation in the current proceedings, such as each objection
    * that must be decided. The rule checks each step as a separate occurrence. An occurrence ends once a later change
@@ -30,16 +30,16 @@ export type CaseDuty = {
   facts?(whose: ProceedingsView, start: DocketStep | undefined, today: Day): Facts
 }
 
-export type CaseDuties = {
+export type CaseObligations = {
   facts(dossier: Dossier, whose: ProceedingsView, today: Day): Facts
-  rules: Record<string, CaseDuty>
+  rules: Record<string, CaseObligation>
 }
 
 /**
  * The types of docket step that can end a legal obligation, such as the accused's death or a restart of the
  * proceedings. This set must include every type that can remove a step from the result of a `startedBy` function.
  */
-export const dutyEndingStepKinds: ReadonlySet<DocketStepName> = new Set<DocketStepName>([
+export const obligationEndingStepKinds: ReadonlySet<DocketStepName> = new Set<DocketStepName>([
   'accused-died',
   'accused-left',
   'anew',
@@ -84,7 +84,7 @@ function minorCaseStart(whose: ProceedingsView) {
 }
 
 function suspensionToEnd(whose: ProceedingsView) {
-  const suspended = listStepsEver(whose, 'suspended').at(-1)
+  const suspended = listStepsAcrossRestarts(whose, 'suspended').at(-1)
   const isStillNeeded = listStepsAfter(whose, suspended, 'suspension-reviewed').at(-1)?.details.stillNeeded
   return isStillNeeded || findAccusedLeavingDate(whose) !== null ? undefined : suspended
 }
@@ -94,7 +94,7 @@ function suspensionToEnd(whose: ProceedingsView) {
  * to which the time limits after leaving do not apply.
  */
 const departure = (whose: ProceedingsView) =>
-  findAntiCorruptionFinding(whose) ? undefined : listStepsEver(whose, 'accused-left').at(-1)
+  findAntiCorruptionFinding(whose) ? undefined : listStepsAcrossRestarts(whose, 'accused-left').at(-1)
 
 function departureBeforeInquiry(whose: ProceedingsView) {
   const needsNoInquiry =
@@ -107,13 +107,13 @@ function departureBeforeInquiry(whose: ProceedingsView) {
  * the first penalty order.
  */
 function departureBeforePenalty(whose: ProceedingsView) {
-  const [first, second] = listStepsEver(whose, 'penalty-ordered', 'penalty-cancelled')
+  const [first, second] = listStepsAcrossRestarts(whose, 'penalty-ordered', 'penalty-cancelled')
   return second || (findCaseDecision(whose) && !first) ? undefined : departure(whose)
 }
 
 const openingFacts = (whose: ProceedingsView) => ({inquiryOrderedOn: getStepDate(findSeriousInquiryOrder(whose))})
 
-export const caseDuties: Record<'disciplinaryCase' | 'penaltyOrder' | 'appeal', CaseDuties> = {
+export const caseObligations: Record<'disciplinaryCase' | 'penaltyOrder' | 'appeal', CaseObligations> = {
   disciplinaryCase: {
     facts: buildDisciplinaryCaseFacts,
     rules: {
@@ -139,7 +139,9 @@ export const caseDuties: Record<'disciplinaryCase' | 'penaltyOrder' | 'appeal', 
       },
       'civil-service/proceedings-anew': {
         startedBy: (whose) =>
-          listStepsEver(whose, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure'),
+          listStepsAcrossRestarts(whose, 'appeal-decided').findLast(
+            ({details}) => details.outcome === 'quashed-procedure',
+          ),
       },
       'civil-service/suspension-over-a-year': {startedBy: suspensionToEnd},
     },
@@ -155,6 +157,6 @@ export const caseDuties: Record<'disciplinaryCase' | 'penaltyOrder' | 'appeal', 
   },
   appeal: {
     facts: (_dossier, whose) => buildAppealFacts(whose),
-    rules: {'civil-service/appeal-clock': {startedBy: (whose) => listStepsEver(whose, 'appealed').at(-1)}},
+    rules: {'civil-service/appeal-clock': {startedBy: (whose) => listStepsAcrossRestarts(whose, 'appealed').at(-1)}},
   },
 }

@@ -8,7 +8,7 @@ import {
   isSeriousOffence,
 } from '../branch/basis.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {findLastStep, listCurrentSteps, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {findLastStep, listCurrentSteps, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections, type MemberObjection} from '../inquiry/members.ts'
 import {endsSuspension, findCaseDecision, suspensionEndingKinds} from '../penalty/case-status.ts'
 import {findReportingAuthority} from '../power/power.ts'
@@ -24,7 +24,7 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
   const grounds = findLastStep(whose, 'grounds-decided', 'anew') ?? findLastStep(whose, 'manifest')
   const finding = findLastStep(whose, 'finding-received')
   const review = findLastStep(whose, 'review-answered')
-  const quashed = listStepsEver(whose, 'appeal-decided').findLast(
+  const quashed = listStepsAcrossRestarts(whose, 'appeal-decided').findLast(
     ({details}) => details.outcome === 'quashed-procedure',
   )
   return {
@@ -140,7 +140,8 @@ function reportFacts(dossier: Dossier, whose: ProceedingsView, decision: DocketS
  * an official who has left the service is ignored.
  */
 function suspensionFacts(whose: ProceedingsView) {
-  const suspended = findAccusedLeavingDate(whose) === null ? listStepsEver(whose, 'suspended').at(-1) : undefined
+  const suspended =
+    findAccusedLeavingDate(whose) === null ? listStepsAcrossRestarts(whose, 'suspended').at(-1) : undefined
   const ended = listStepsAfter(whose, suspended, ...suspensionEndingKinds).find(endsSuspension)
   return {
     suspendedOn: getStepDate(suspended),

@@ -4,7 +4,12 @@ import type {Day} from '#thai'
 import {determineProceedingsBasis, findAccusedLeavingDate} from '../branch/basis.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {deriveProceedingsState, listCurrentSteps, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {
+  deriveProceedingsState,
+  listCurrentSteps,
+  listStepsAcrossRestarts,
+  type ProceedingsView,
+} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
 import {findCaseDecision, findPenaltyInForce} from '../penalty/case-status.ts'
@@ -16,7 +21,8 @@ export const listStepsAfter = <K extends DocketStepName>(
   whose: ProceedingsView,
   step: DocketStep | undefined,
   ...kinds: K[]
-): DocketStep<K>[] => (step ? listStepsEver(whose, ...kinds).filter(({place}) => (place ?? 0) > (step.place ?? 0)) : [])
+): DocketStep<K>[] =>
+  step ? listStepsAcrossRestarts(whose, ...kinds).filter(({place}) => (place ?? 0) > (step.place ?? 0)) : []
 
 const filterStepsBefore = <S extends DocketStep>(steps: S[], step: DocketStep | undefined): S[] =>
   steps.filter(({place}) => (place ?? 0) < (step?.place ?? 0))
@@ -74,7 +80,14 @@ const firstDay = (steps: DocketStep[]): Day | null => steps.map(({onDay}) => onD
 function findGroundsSettledDate(dossier: Dossier): Day | null {
   const days = dossier.accused.map((who) =>
     getStepDate(
-      listStepsEver({...dossier, who}, 'grounds-decided', 'finding-received', 'manifest', 'accused-died', 'sent-on')[0],
+      listStepsAcrossRestarts(
+        {...dossier, who},
+        'grounds-decided',
+        'finding-received',
+        'manifest',
+        'accused-died',
+        'sent-on',
+      )[0],
     ),
   )
   return days.includes(null) ? null : (days.sort().at(-1) ?? null)
@@ -103,7 +116,7 @@ export function buildPenaltyFacts({docket}: Dossier, whose: ProceedingsView) {
     sectionNamed: Boolean(order?.details.section.trim()),
     officialLeftOn: order || !findCaseDecision(whose) ? left : null,
     chargedBeforeLeaving: left !== null && docket.receivedOn <= left,
-    followsEarlierOrder: listStepsEver(whose, 'penalty-ordered').some((each) => each !== order),
+    followsEarlierOrder: listStepsAcrossRestarts(whose, 'penalty-ordered').some((each) => each !== order),
     salaryThatDay: inBaht(order?.details.salary),
     cutPercent: order?.details.cutPercent ?? undefined,
     cutMonths: order?.details.cutMonths ?? undefined,
@@ -119,10 +132,10 @@ export const findPenaltyServiceDate = (whose: ProceedingsView, order: DocketStep
  * its own date.
  */
 export function buildAppealFacts(whose: ProceedingsView) {
-  const appealed = listStepsEver(whose, 'appealed').at(-1)
+  const appealed = listStepsAcrossRestarts(whose, 'appealed').at(-1)
   const [ruling] = listStepsAfter(whose, appealed, 'appeal-decided')
   const [followed] = listStepsAfter(whose, ruling, 'penalty-ordered', 'penalty-cancelled')
-  const order = filterStepsBefore(listStepsEver(whose, 'penalty-ordered'), appealed).at(-1)
+  const order = filterStepsBefore(listStepsAcrossRestarts(whose, 'penalty-ordered'), appealed).at(-1)
   return {
     orderKnownOn: findPenaltyServiceDate(whose, order),
     appealedOn: getStepDate(appealed),

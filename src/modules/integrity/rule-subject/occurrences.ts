@@ -1,13 +1,13 @@
 // Finds every occurrence of a legal duty in a disciplinary case, so that a later step does not erase the compliance
 // result of an earlier occurrence.
 import type {Deps} from '#core'
-import type {Facts, LawNumbers, Occurrence} from '#core/rules'
+import type {Facts, Occurrence, RuleParametersAndEvaluator} from '#core/rules'
 import {lawNumbers} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import type {ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {type CaseDuties, type CaseDuty, dutyEndingStepKinds} from './case-duties.ts'
+import {type CaseObligation, type CaseObligations, obligationEndingStepKinds} from './case-duties.ts'
 import {getActiveProceedings} from './facts.ts'
 
 /**
@@ -19,7 +19,7 @@ type Snapshot = {whose: ProceedingsView; endedBy: DocketStep | null}
 export function buildCaseSnapshots(dossier: Dossier, who: AccusedTable): Snapshot[] {
   const {steps} = dossier
   const earlier = steps.flatMap((endedBy, index) =>
-    dutyEndingStepKinds.has(endedBy.kind)
+    obligationEndingStepKinds.has(endedBy.kind)
       ? {whose: getActiveProceedings({...dossier, steps: steps.slice(0, index), proposed: []}, who), endedBy}
       : [],
   )
@@ -31,7 +31,7 @@ export function buildCaseSnapshots(dossier: Dossier, who: AccusedTable): Snapsho
  * applied. The first occurrence gets the key ''. The compliance result stored before the obligation arose has that key
  * too, and is thus updated instead of duplicated.
  */
-export function traceDutyOccurrences({startedBy}: CaseDuty, snapshots: readonly Snapshot[]) {
+export function listObligationOccurrences({startedBy}: CaseObligation, snapshots: readonly Snapshot[]) {
   const latest = new Map<DocketStep, Snapshot>()
   for (const snapshot of snapshots)
     for (const start of [startedBy(snapshot.whose) ?? []].flat()) latest.set(start, snapshot)
@@ -42,8 +42,8 @@ export function traceDutyOccurrences({startedBy}: CaseDuty, snapshots: readonly 
  * Creates a function that lists, by rule, the occurrences of each duty in one accused's case. The function loads each
  * rule at most once.
  */
-export function createOccurrenceReader(deps: Deps, duties: CaseDuties, today: Day) {
-  const laws = new Map<string, Promise<LawNumbers>>()
+export function createCaseObligationLister(deps: Deps, duties: CaseObligations, today: Day) {
+  const laws = new Map<string, Promise<RuleParametersAndEvaluator>>()
 
   /**
    * Returns true if an ended occurrence should be ignored: it did not apply, it ended before its deadline, or its
@@ -60,7 +60,7 @@ export function createOccurrenceReader(deps: Deps, duties: CaseDuties, today: Da
     const byRule: Record<string, Occurrence[]> = {}
     for (const [ruleId, duty] of Object.entries(duties.rules)) {
       const found: Omit<Occurrence, 'name'>[] = []
-      for (const {key, start, whose, endedBy} of traceDutyOccurrences(duty, snapshots)) {
+      for (const {key, start, whose, endedBy} of listObligationOccurrences(duty, snapshots)) {
         const facts = {...(endedBy && duties.facts(dossier, whose, today)), ...duty.facts?.(whose, start, today)}
         if (endedBy && (await isDropped(ruleId, facts, endedBy.onDay, dossier.docket.receivedOn))) continue
         found.push({key, facts, hasLapsed: endedBy !== null})

@@ -5,9 +5,9 @@ import type {Day} from '#thai'
 import {loadDossiers} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {type CaseDuties, caseDuties} from './case-duties.ts'
+import {type CaseObligations, caseObligations} from './case-duties.ts'
 import {buildComplaintFacts, buildGrievanceRuleFacts, getActiveProceedings} from './facts.ts'
-import {createOccurrenceReader} from './occurrences.ts'
+import {createCaseObligationLister} from './occurrences.ts'
 import {loadAccusedForRuleCheck, loadDocketsForRuleCheck} from './rule-subject.store.ts'
 
 type ReadFacts = RuleSubject['facts']
@@ -37,11 +37,11 @@ const createDocketFactsReader =
     }))
 
 const createAccusedFactsReader =
-  (duties: CaseDuties): ReadFacts =>
+  (duties: CaseObligations): ReadFacts =>
   async (deps, which, on = null) => {
     const rows = await loadAccusedForRuleCheck(deps.db, which)
     const today = on ?? deps.clock.today()
-    const readOccurrences = createOccurrenceReader(deps, duties, today)
+    const readOccurrences = createCaseObligationLister(deps, duties, today)
     const found: RuleRecord[] = []
     for (const [at, whole] of (await loadDossiers(deps.db, rows)).entries()) {
       const dossier = getDossierAsOf(whole, on)
@@ -62,7 +62,7 @@ const createAccusedFactsReader =
 export const docketFactReaders = {
   complaint: createDocketFactsReader('complaint', buildComplaintFacts),
   grievance: createDocketFactsReader('grievance', buildGrievanceRuleFacts),
-  disciplinaryCase: createAccusedFactsReader(caseDuties.disciplinaryCase),
-  penaltyOrder: createAccusedFactsReader(caseDuties.penaltyOrder),
-  appeal: createAccusedFactsReader(caseDuties.appeal),
+  disciplinaryCase: createAccusedFactsReader(caseObligations.disciplinaryCase),
+  penaltyOrder: createAccusedFactsReader(caseObligations.penaltyOrder),
+  appeal: createAccusedFactsReader(caseObligations.appeal),
 }

@@ -1,7 +1,7 @@
 // Finds the form on which a user can fix a compliance breach in a docket or in the case of one accused. The breached
 // rule's deadline determines which step must be recorded or corrected.
 import type {Caller} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findRequestForm} from '#services/approvals'
 import {type DocketDeadline, type DocketDeadlineName, getDeadlineKind} from '../clock/clock.ts'
 import {listDocketDeadlines} from '../clock/clocks.ts'
@@ -11,28 +11,28 @@ import type {DocketStepName} from '../docket/details.ts'
 import {loadDossier} from '../docket/docket.store.ts'
 import {appendQueryParam, complaintsPath, docketPath, docketStepPath, newStepPath} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, listApplicableSteps, listStepsEver} from '../docket/state.ts'
+import {findLastStep, listApplicableSteps, listStepsAcrossRestarts} from '../docket/state.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '../law.ts'
 import {findStepAvailableDate, getStepAvailability} from '../step/step.actions.ts'
 import type {DocketSnapshot} from '../step/step.ts'
-import {caseDuties} from './case-duties.ts'
-import {buildCaseSnapshots, traceDutyOccurrences} from './occurrences.ts'
+import {caseObligations} from './case-duties.ts'
+import {buildCaseSnapshots, listObligationOccurrences} from './occurrences.ts'
 import {findDocketOfAccused} from './rule-subject.store.ts'
 
 type Case = DocketSnapshot & {allowed: DocketPermissions; law: DisciplineLaw}
 
-const inaccessibleForm: ResolvingForm = {href: complaintsPath, isAllowed: false}
+const inaccessibleForm: FormToFixBreach = {href: complaintsPath, isAllowed: false}
 
 /**
  * Caches loaded cases by `Caller`, which lasts for one request, so that a page with many results loads each case once.
  */
 const casesByCaller = new WeakMap<Caller, Map<string, Promise<Case | undefined>>>()
 
-const loadOnce = ({caller}: ResolvingFormContext, id: string, load: () => Promise<Case | undefined>) =>
+const loadOnce = ({caller}: FormToFixBreachContext, id: string, load: () => Promise<Case | undefined>) =>
   casesByCaller.getOrInsertComputed(caller, () => new Map()).getOrInsertComputed(id, load)
 
-const loadDocket = (id: string, context: ResolvingFormContext) =>
+const loadDocket = (id: string, context: FormToFixBreachContext) =>
   loadOnce(context, id, async () => {
     const {deps, caller} = context
     const known = await findReadableDocket(deps.db, caller.ability, id)
@@ -44,7 +44,7 @@ const loadDocket = (id: string, context: ResolvingFormContext) =>
     return {...dossier, allowed: known.allowed, law, who: null, today: deps.clock.today()}
   })
 
-const loadAccused = (id: string, context: ResolvingFormContext) =>
+const loadAccused = (id: string, context: FormToFixBreachContext) =>
   loadOnce(context, id, async () => {
     const docket = await findDocketOfAccused(context.deps.db, context.caller.ability, id)
     const now = docket && (await loadDocket(docket.id, context))
@@ -55,7 +55,7 @@ const buildResolvingForm = (
   {allowed, docket}: Case,
   href: string,
   action?: keyof DocketPermissions | null,
-): ResolvingForm => ({
+): FormToFixBreach => ({
   href,
   isAllowed: allowed[action ?? 'edit'],
   ...(docket.desk && {role: docket.desk}),
@@ -65,7 +65,7 @@ const buildResolvingForm = (
  * Returns the form that corrects a step, or null if there is none. The date of a step signed in Mukda cannot be
  * corrected.
  */
-const findCorrectionForm = (now: Case, step: DocketStep | undefined): ResolvingForm =>
+const findCorrectionForm = (now: Case, step: DocketStep | undefined): FormToFixBreach =>
   step && canWithdrawDocketStep(step)
     ? buildResolvingForm(now, `${docketStepPath(now.docket.id, step.id)}/correction`, findDocketStepKind(step.kind)?.by)
     : null
@@ -74,7 +74,11 @@ const findCorrectionForm = (now: Case, step: DocketStep | undefined): ResolvingF
  * Returns the form of the first available step in `names`. With `next`, the step must be the one that the case awaits.
  * With `possible`, any step that can be recorded now is accepted.
  */
-function stepForm(now: Case, names: readonly DocketStepName[], needed: 'next' | 'possible'): ResolvingForm | undefined {
+function stepForm(
+  now: Case,
+  names: readonly DocketStepName[],
+  needed: 'next' | 'possible',
+): FormToFixBreach | undefined {
   for (const kind of names.flatMap((name) => findDocketStepKind(name) ?? [])) {
     const people = now.who ? [now.who] : now.accused
     for (const who of kind.about === 'docket' ? [null] : people) {
@@ -91,8 +95,8 @@ function stepForm(now: Case, names: readonly DocketStepName[], needed: 'next' | 
   return undefined
 }
 
-function pendingRequest(now: Case, names: readonly DocketStepName[], context: ResolvingFormContext) {
-  const decisionId = listStepsEver({...now, steps: now.proposed}, ...names)[0]?.decisionId
+function pendingRequest(now: Case, names: readonly DocketStepName[], context: FormToFixBreachContext) {
+  const decisionId = listStepsAcrossRestarts({...now, steps: now.proposed}, ...names)[0]?.decisionId
   return decisionId ? findRequestForm(decisionId, context) : undefined
 }
 
@@ -123,8 +127,8 @@ const preparingSteps: DocketStepName[] = [
 async function nextForm(
   now: Case,
   clock: DocketDeadline | undefined,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const names = clock ? getDeadlineKind(clock.name).steps : []
   // Do not suggest discharging the accused unless that is the expected next step. A discharge would clear the breach
   // only by dropping the case.
@@ -156,7 +160,7 @@ const clocksOfRule = (now: Case, ruleId: string): DocketDeadline[] =>
 function lateStep(now: Case, clocks: DocketDeadline[]): DocketStep | undefined {
   const clock = clocks.find(({metOn, dueOn}) => metOn !== null && metOn > dueOn)
   if (!clock) return undefined
-  const usual = listStepsEver(now, ...getDeadlineKind(clock.name).steps)
+  const usual = listStepsAcrossRestarts(now, ...getDeadlineKind(clock.name).steps)
   const isOnThatDay = ({onDay}: DocketStep) => onDay === clock.metOn
   return (
     (clock.name === 'firstMeeting' ? usual.find(isOnThatDay) : usual.findLast(isOnThatDay)) ??
@@ -167,7 +171,7 @@ function lateStep(now: Case, clocks: DocketDeadline[]): DocketStep | undefined {
 
 const isUnmet = ({metOn}: DocketDeadline) => metOn === null
 
-export async function findDocketResolvingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFormToFixDocketBreach(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {ruleId, isPast} = context
   const now = await loadDocket(id, context)
   if (!now) return inaccessibleForm
@@ -181,17 +185,20 @@ export async function findDocketResolvingForm(id: string, context: ResolvingForm
   return step ? findCorrectionForm(now, step) : receiptCorrection
 }
 
-export async function findCaseResolvingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFormToFixCaseBreach(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {ruleId, isPast, occurrence} = context
   const now = await loadAccused(id, context)
   if (!now?.who) return inaccessibleForm
   if (!isPast) return nextForm(now, clocksOfRule(now, ruleId).find(isUnmet), context)
-  const duty = Object.values(caseDuties).find(({rules}) => ruleId in rules)?.rules[ruleId]
-  const found = duty && traceDutyOccurrences(duty, buildCaseSnapshots(now, now.who)).find(({key}) => key === occurrence)
+  const duty = Object.values(caseObligations).find(({rules}) => ruleId in rules)?.rules[ruleId]
+  const found =
+    duty && listObligationOccurrences(duty, buildCaseSnapshots(now, now.who)).find(({key}) => key === occurrence)
   if (!found) return null
   const {start, whose} = found
   if (start.kind === 'objection') {
-    const decision = listStepsEver(now, 'objection-decided').find(({details}) => details.objectionStepId === start.id)
+    const decision = listStepsAcrossRestarts(now, 'objection-decided').find(
+      ({details}) => details.objectionStepId === start.id,
+    )
     if (decision) return findCorrectionForm(now, decision)
     return stepForm(now, ['objection-decided'], 'possible') ?? findCorrectionForm(now, start)
   }

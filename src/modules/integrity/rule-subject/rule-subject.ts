@@ -40,14 +40,14 @@ const defineDocketRuleSubject = (name: keyof typeof docketSubjectDefinitions): R
   secret: true,
   facts: docketFactReaders[name],
   turningDays: listStepDatesByDocket,
-  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findDocketResolvingForm(id, context),
+  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findFormToFixDocketBreach(id, context),
 })
 
 const defineAccusedRuleSubject = (name: keyof typeof docketSubjectDefinitions): RuleSubject => ({
   ...defineDocketRuleSubject(name),
   record: accusedSubject,
   turningDays: listStepDatesByAccused,
-  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findCaseResolvingForm(id, context),
+  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findFormToFixCaseBreach(id, context),
   within: (db, page) => (page.subject === docketSubject ? selectAccusedIds(db, [page.id]) : null),
   hasNoPage: true,
   touchedBy: {

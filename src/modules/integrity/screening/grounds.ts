@@ -4,20 +4,20 @@
 import {linesToBlocks} from '#services/approvals'
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
-import {deriveProceedingsState, findLastStep, hasAccusedTransferred, isCommitteeAtWork} from '../docket/state.ts'
+import {deriveProceedingsState, findLastStep, hasAccusedTransferred, isInquiryReportPending} from '../docket/state.ts'
 import {findSuspensionInForce} from '../penalty/case-status.ts'
 import * as filing from '../penalty/filing.ts'
 import {validateGovernorAuthority} from '../power/post.ts'
 import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {
-  buildStepFactsBlock,
+  buildStepLabelledValuesBlock,
   describeAccusation,
   formatDocketDocumentDate,
   formatNameWithPost,
   thai,
 } from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, possibleStepIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const proposals = {
@@ -48,9 +48,9 @@ export const groundsDecidedStep = defineStepKind({
     )
       return false
     if (state === 'investigating')
-      return findLastStep(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
+      return findLastStep(now, 'fact-finding-reported') && !isInquiryReportPending(now) ? 'next' : 'possible'
     // The governor may revise the decision on grounds until an inquiry committee is appointed.
-    return possibleStepIf(
+    return markStepAsOptionalIf(
       ['minor', 'serious', 'charged', 'heard'].includes(state) && !findLastStep(now, 'inquiry-ordered'),
     )
   },
@@ -63,11 +63,14 @@ export const groundsDecidedStep = defineStepKind({
       first: at.docket.category === 'corruption' ? 'yes' : '',
       help: 'triage.grounds-decided.corruptionHelp',
     }),
-    ...((findSuspensionInForce(at) && (await filing.returnAsks(at))) as Awaited<ReturnType<typeof filing.returnAsks>>),
+    ...((findSuspensionInForce(at) && (await filing.buildReinstatementQuestions(at))) as Awaited<
+      ReturnType<typeof filing.buildReinstatementQuestions>
+    >),
   }),
   async details(at, {grounds, corruption, ...input}, refuse) {
     if (corruption && grounds === 'minor') refuse('grounds', 'triage.problem.corruptionIsSerious')
-    const effect = grounds === 'none' && findSuspensionInForce(at) ? await filing.releaseOf(at, input) : undefined
+    const effect =
+      grounds === 'none' && findSuspensionInForce(at) ? await filing.buildSanctionEndEffect(at, input) : undefined
     if (effect && at.fromPaper && input.letter === null) refuse('letter', 'form.required')
     if (effect && !at.fromPaper && input.letter !== null) refuse('letter', 'penalty.problem.numbersItself')
     return {grounds, corruption: corruption && grounds === 'serious', ...(effect && {effect})}
@@ -79,15 +82,22 @@ export const groundsDecidedStep = defineStepKind({
     if (isOvertaken) return [{field: 'grounds', message: {key: 'docket.problem.overtaken'}}]
     return [
       ...validateGovernorAuthority(at.who, 'grounds'),
-      ...(effect ? await filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)) : []),
+      ...(effect
+        ? await filing.validateDisciplinaryOrderEffect(
+            at,
+            onDay,
+            {kind: 'bring-back', effect},
+            filing.getStatusAfterSuspensionOrDismissal(at),
+          )
+        : []),
     ]
   },
   says: (_at, {details}, answers) =>
     answers.filter(({label}) =>
       label.endsWith('.corruption') ? details.corruption : details.effect || !label.startsWith('penalty.'),
     ),
-  revert: filing.revert,
-  done: (tx, at, step) => filing.release(tx, at, step),
+  revert: filing.revertRegisteredOrder,
+  done: (tx, at, step) => filing.registerSuspensionEnd(tx, at, step),
   paper(at, {details: {grounds, corruption, effect}, words: text}) {
     const {docket, who} = at
     // A finding of no grounds is normally a memorandum. If the accused is suspended, it is issued to the accused as an
@@ -103,7 +113,7 @@ export const groundsDecidedStep = defineStepKind({
           required: {
             ผู้ถูกกล่าวหา: who ? formatNameWithPost(who) : '',
             ข้อสั่งการ: 'ยุติเรื่อง',
-            การกลับเข้ารับราชการ: filing.returnText(at, effect) ?? '',
+            การกลับเข้ารับราชการ: filing.formatReturnToWorkSentence(at, effect) ?? '',
           },
           optional: {เรื่องที่กล่าวหา: describeAccusation(at)},
         }),
@@ -124,7 +134,7 @@ export const groundsDecidedStep = defineStepKind({
           ผู้ถูกกล่าวหา: who ? formatNameWithPost(who) : '',
           เหตุผล: linesToBlocks(text),
           ผลการพิจารณา: [
-            buildStepFactsBlock({
+            buildStepLabelledValuesBlock({
               ผลการสืบสวน:
                 report &&
                 `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${formatDocketDocumentDate(report.onDay)}`,

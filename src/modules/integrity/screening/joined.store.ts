@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, withoutIndex} from '#core'
-import {comparedLength, createSimilarityTest} from '#thai'
+import {createSimilarityTest, maxSimilarityTextLength} from '#thai'
 import {docketAccessCondition} from '../docket/access.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketTable} from '../docket/tables.ts'
@@ -36,7 +36,7 @@ const olderFirst = (one: Received, other: Received) => (one.receivedOn + one.id 
 /** Finds earlier dockets that share an accused with this docket, and recent dockets with similar text. */
 export async function findSimilarDockets(db: Reader, ability: Ability, {docket, accused}: Dossier) {
   const earlier = selectMergeTargetDockets(db, ability, docket)
-    .select([...summaryColumns, sql<string>`substr(docket.what, 1, ${comparedLength})`.as('what')])
+    .select([...summaryColumns, sql<string>`substr(docket.what, 1, ${maxSimilarityTextLength})`.as('what')])
     .orderBy('docket.id', 'desc')
     .limit(maxComparedDockets)
   const against = db

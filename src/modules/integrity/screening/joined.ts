@@ -10,7 +10,7 @@ import {lockDocket} from '../docket/lock.ts'
 import {raiseDocketAlert} from '../docket/oversight.ts'
 import {isAwaitingScreening, isUndecidedCase, listAccusedStates} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
-import {defineStepKind, possibleStepIf} from '../step/step.ts'
+import {defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
 import {findSimilarDockets, listMergedDocketIds, selectMergeTargetDockets} from './joined.store.ts'
 
@@ -32,7 +32,7 @@ export const docketMergedStep = defineStepKind({
   area: 'triage',
   about: 'docket',
   by: 'edit',
-  when: (now) => possibleStepIf(canMergeDocket(now)),
+  when: (now) => markStepAsOptionalIf(canMergeDocket(now)),
   words: 'optional',
   own: ['words'],
   async asks(at) {

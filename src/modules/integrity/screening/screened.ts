@@ -10,8 +10,8 @@ import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTit
 import {validateGovernorAuthority} from '../power/post.ts'
 import {findDisciplinaryAuthority, findJointInquiryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
-import {type DocketSnapshot, type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
+import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const screeningOutcomes = ['ours', 'other-commander', 'anti-corruption', 'service', 'closed'] as const
@@ -106,8 +106,8 @@ export const complaintScreenedStep = defineStepKind({
     // A complaint can be screened again before it is referred elsewhere, or after closure if the complainant supplies
     // what was missing.
     const latest = findLastStep(now, 'screened', 'sent-on', 'added', 'evidence')
-    if (docket.state === 'closed-no-accusation') return possibleStepIf(latest?.kind !== 'screened')
-    return possibleStepIf(
+    if (docket.state === 'closed-no-accusation') return markStepAsOptionalIf(latest?.kind !== 'screened')
+    return markStepAsOptionalIf(
       findLastStep(now, 'screened')?.details.end !== 'ours' && docket.state === 'to-send-on' && !docket.caseOn,
     )
   },
@@ -166,7 +166,7 @@ export const complaintScreenedStep = defineStepKind({
           วันที่รับเรื่อง: formatDocketDocumentDate(docket.receivedOn),
           ผู้ถูกร้องเรียนและผู้มีอำนาจ: buildAuthorityBlocks(at),
           ผลการตรวจคำร้อง: [
-            buildStepFactsBlock({
+            buildStepLabelledValuesBlock({
               มีชื่อและลายมือชื่อผู้ร้อง: is('signed'),
               ทราบว่ากล่าวหาผู้ใด: is('identified'),
               มีข้อเท็จจริงเพียงพอ: is('enough'),

@@ -9,9 +9,9 @@ import type {DocketStep} from '../docket/dossier.ts'
 import {
   deriveProceedingsState,
   findLastStep,
-  isCommitteeAtWork,
+  isInquiryReportPending,
   isUndecidedCase,
-  listStepsEver,
+  listStepsAcrossRestarts,
 } from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTitle} from '../power/commander.ts'
@@ -19,14 +19,20 @@ import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {
   buildAccusationQuestion,
-  buildStepFactsBlock,
+  buildStepLabelledValuesBlock,
   describeAccusation,
   formatDocketDocumentDate,
   formatNameWithPost,
   signerNamePlaceholder,
   thai,
 } from '../step/paper.ts'
-import {type DocketSnapshot, type DocketStepContext, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {
+  type DocketSnapshot,
+  type DocketStepContext,
+  defineStepKind,
+  markStepAsNextIf,
+  markStepAsOptionalIf,
+} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {mustGovernorDecide} from './screened.ts'
 
@@ -34,7 +40,7 @@ import {mustGovernorDecide} from './screened.ts'
 const listReferableAccused = (now: DocketSnapshot): AccusedTable[] =>
   now.accused.filter((who) => {
     const state = deriveProceedingsState({...now, who})
-    return state === 'to-send-on' || (isUndecidedCase(state) && !isCommitteeAtWork({...now, who}))
+    return state === 'to-send-on' || (isUndecidedCase(state) && !isInquiryReportPending({...now, who}))
   })
 
 const listAccusedAwaitingReferral = (now: DocketSnapshot) =>
@@ -61,7 +67,8 @@ async function suggestReferralLetter(at: DocketStepContext): Promise<{to: string
     return {to: route === 'service' ? 'ผู้อำนวยการกลุ่มงานศูนย์ดำรงธรรมจังหวัด' : '', accused: listReferableAccused(at)}
   if (await findGovernorSubstitute(at)) return {to: governorSuperiorTitle, accused: listReferableAccused(at)}
   const commander = (who: AccusedTable) =>
-    listStepsEver({...at, who}, 'accused-moved').at(-1)?.details.commander ?? formatDisciplinaryAuthority(who, thai)
+    listStepsAcrossRestarts({...at, who}, 'accused-moved').at(-1)?.details.commander ??
+    formatDisciplinaryAuthority(who, thai)
   const first = listAccusedAwaitingReferral(at).find(isOutsideGovernorAuthority)
   if (!first) return {to: '', accused: listAccusedAwaitingReferral(at)}
   const to = commander(first)
@@ -101,8 +108,8 @@ export const caseReferredStep = defineStepKind({
   signed: 'past-governor',
   when: (now) =>
     now.docket.kind === 'complaint' &&
-    (nextStepIf(now.docket.state === 'to-send-on' || listAccusedAwaitingReferral(now).length > 0) ||
-      possibleStepIf(listReferableAccused(now).length > 0)),
+    (markStepAsNextIf(now.docket.state === 'to-send-on' || listAccusedAwaitingReferral(now).length > 0) ||
+      markStepAsOptionalIf(listReferableAccused(now).length > 0)),
   letter: 'optional',
   words: 'optional',
   own: ['words'],
@@ -185,8 +192,8 @@ export const caseReferredStep = defineStepKind({
 })
 
 const listUnacknowledgedReferrals = (now: DocketSnapshot) =>
-  listStepsEver(now, 'sent-on').filter(
-    ({id}) => !listStepsEver(now, 'hand-over-received').some(({details}) => details.sentStepId === id),
+  listStepsAcrossRestarts(now, 'sent-on').filter(
+    ({id}) => !listStepsAcrossRestarts(now, 'hand-over-received').some(({details}) => details.sentStepId === id),
   )
 
 export const referralReceivedStep = defineStepKind({
@@ -194,7 +201,7 @@ export const referralReceivedStep = defineStepKind({
   area: 'triage',
   about: 'docket',
   by: 'edit',
-  when: (now) => nextStepIf(listUnacknowledgedReferrals(now).length),
+  when: (now) => markStepAsNextIf(listUnacknowledgedReferrals(now).length),
   files: 'optional',
   own: ['onDay', 'files'],
   earliest: (now) => listUnacknowledgedReferrals(now)[0]?.onDay,
@@ -219,7 +226,7 @@ export const referralReceivedStep = defineStepKind({
       title: 'บันทึกการส่งมอบเรื่อง',
       opening: `จังหวัดได้ส่งมอบเรื่องที่ ${at.docket.reference} และผู้รับได้รับเรื่องไว้แล้ว ดังนี้`,
       blocks: [
-        buildStepFactsBlock({
+        buildStepLabelledValuesBlock({
           ส่งถึง: sent.details.to,
           หนังสือที่: sent.letter,
           ลงวันที่: formatDocketDocumentDate(sent.onDay),

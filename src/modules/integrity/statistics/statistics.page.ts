@@ -2,7 +2,7 @@
 
 import type {Reader, Translate} from '#core'
 import type {SuppressibleCount} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {findUnrecordedPeriod, type UnrecordedPeriod} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
 import {callout, pageHead, withQuery} from '#web'
@@ -156,7 +156,7 @@ export function buildComplaintStatisticsSheet(
   read: StatisticsPageData,
   lang: Lang,
   t: Translate,
-): {headings: string[]; rows: WrittenCell[][]} {
+): {headings: string[]; rows: ExportCellValue[][]} {
   const tables = buildComplaintTables(read, lang, t).flatMap(({title, head, rows}) => [[], [title], head, ...rows])
   const title =
     read.edition === 'own'

@@ -1,6 +1,6 @@
 import {type Deps, transact} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {streamWorkbook, type WrittenCell} from '#lib/sheets'
+import {type ExportCellValue, streamWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
@@ -8,7 +8,7 @@ import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorF
 import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {deriveProceedingsState, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {deriveProceedingsState, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
@@ -118,7 +118,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-type SheetContent = {headings: string[]; rows: WrittenCell[][]; widths: number[]}
+type SheetContent = {headings: string[]; rows: ExportCellValue[][]; widths: number[]}
 
 async function buildWorkbookBuffer(sheet: string, {rows, ...written}: SheetContent): Promise<Buffer> {
   async function* each() {
@@ -161,11 +161,11 @@ const appealResults = {
   'quashed-procedure': 'เพิกถอนเพราะขั้นตอนไม่ชอบ',
 }
 
-const toDateCell = (step: {onDay: string} | undefined): WrittenCell => (step ? {date: step.onDay} : null)
+const toDateCell = (step: {onDay: string} | undefined): ExportCellValue => (step ? {date: step.onDay} : null)
 
-function buildMinistryRow(docket: DocketOfYear, who: AccusedTable | null): Record<string, WrittenCell | undefined> {
+function buildMinistryRow(docket: DocketOfYear, who: AccusedTable | null): Record<string, ExportCellValue | undefined> {
   const whose: ProceedingsView = {steps: docket.steps, proposed: [], who}
-  const latest = <K extends DocketStepName>(kind: K) => listStepsEver(whose, kind).at(-1)
+  const latest = <K extends DocketStepName>(kind: K) => listStepsAcrossRestarts(whose, kind).at(-1)
   const facts = latest('fact-finding-ordered')
   const inquiry = latest('inquiry-ordered')
   const resolved = latest('resolved')

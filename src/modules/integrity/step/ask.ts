@@ -100,7 +100,7 @@ export const multipleChoice = <V extends string>(choices: readonly QuestionChoic
   defineQuestion<V[]>(
     field.custom(
       {kind: 'checkboxes', options: optionsOf(choices)},
-      read.choices(valuesOf(choices)).transform((values) => [...new Set(values)]),
+      read.multipleChoiceSchema(valuesOf(choices)).transform((values) => [...new Set(values)]),
     ),
     (values) => (values.length > 0 ? values.map((value) => getChoiceLabel(choices, value)) : null),
     more,

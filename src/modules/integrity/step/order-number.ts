@@ -4,11 +4,11 @@
 import type {Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import {
-  orderRegister,
+  buildEnteredNumberWarnings,
+  orderRegisterCode,
   parseDocumentNumber,
   recordTypedOrderNumber,
   registerYear,
-  typedNumberQuestions,
   validateTypedNumber,
 } from '#services/registers'
 import {isDay} from '#thai'
@@ -33,7 +33,7 @@ export async function validateDocketOrderNumber(
   const {number, year} = parseDocumentNumber(text)
   if (fromPaper && /^\d+$/.test(number) && year !== null && year !== registerYear(today))
     return [{field: 'letter', message: {key: 'docket.problem.otherYear', values: {day: today}}}]
-  const message = await validateTypedNumber(db, {provinceId: docket.unitId, code: orderRegister}, {text, on: today})
+  const message = await validateTypedNumber(db, {provinceId: docket.unitId, code: orderRegisterCode}, {text, on: today})
   return message ? [{field: 'letter', message}] : []
 }
 
@@ -50,7 +50,11 @@ export async function listOrderNumberConfirmations(
   // it is normally numbered automatically, and a user types its number only if it was signed on paper.
   if (!kind || (kind.letter && !kind.isOrder) || typeof typed.letter !== 'string') return []
   const on = typeof typed.onDay === 'string' && isDay(typed.onDay) ? typed.onDay : today
-  return typedNumberQuestions(db, {provinceId: docket.unitId, code: orderRegister}, {text: typed.letter.trim(), on})
+  return buildEnteredNumberWarnings(
+    db,
+    {provinceId: docket.unitId, code: orderRegisterCode},
+    {text: typed.letter.trim(), on},
+  )
 }
 
 export function registerOrderNumber(tx: Tx, {deps, docket, today}: NumberingContext, stepId: string, text: string) {

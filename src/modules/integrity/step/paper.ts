@@ -2,13 +2,13 @@
 // issued.
 
 import {type Reader, type Translate, translator} from '#core'
-import {type DocumentBlock, listRecordDecisions, parseFrozenNames, toDocumentView} from '#services/approvals'
-import {type DocumentSheet, type DocumentTemplate, readSignatureLines} from '#services/documents'
+import {type DocumentBlock, listRecordDecisions, parseNamesAtSubmission, toDocumentView} from '#services/approvals'
+import {type DocumentTemplate, type DocumentViewAndModel, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, docketStepById} from '../docket/docket.store.ts'
 import {docketPath, docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
-import {listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable, DocketStepTable, DocketTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
@@ -22,7 +22,7 @@ export const formatNameWithPost = ({name, post, agency}: Pick<AccusedTable, 'nam
   [name, post && `ตำแหน่ง${post}`, agency].filter(Boolean).join(' ')
 
 /** Builds a document block of labelled values, omitting empty values. */
-export const buildStepFactsBlock = (rows: Record<string, string | null | undefined>): DocumentBlock => ({
+export const buildStepLabelledValuesBlock = (rows: Record<string, string | null | undefined>): DocumentBlock => ({
   kind: 'facts',
   rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
 })
@@ -123,7 +123,7 @@ async function withProposer(db: Reader, step: DocketStepTable, document: Archive
   const {form, proposer, responsibleUnit: unit} = document
   if (form !== 'memo' || proposer || !unit) return document
   const request = (await listRecordDecisions(db, docketStepSubject, step.id)).find(({id}) => id === step.decisionId)
-  const post = request && parseFrozenNames(request)?.proposerPost
+  const post = request && parseNamesAtSubmission(request)?.proposerPost
   return post ? {...document, proposer: {name: step.recordedByName, post, unit}} : document
 }
 
@@ -138,7 +138,11 @@ async function draw(db: Reader, stepId: string) {
 }
 
 /** Builds the signing copy of a pending order or letter, without the draft mark and with a blank date. */
-export async function buildStepSigningCopy(db: Reader, stepId: string, lines: string[]): Promise<DocumentSheet | null> {
+export async function buildStepSigningCopy(
+  db: Reader,
+  stepId: string,
+  lines: string[],
+): Promise<DocumentViewAndModel | null> {
   const step = await docketStepById(db, stepId)
   const document = step?.paper && (readStepDocument(step.paper) as ArchivedDocument)
   if (!step || !document || (document.form !== 'order' && document.form !== 'letter')) return null
@@ -161,11 +165,11 @@ export const stepTemplate: DocumentTemplate = {
 
 /** Returns the accusation as the office has stated it in the appointing order or for a manifest offence. */
 const statedMatter = (whose: ProceedingsView): string | undefined =>
-  listStepsEver(whose, 'inquiry-ordered', 'manifest')
+  listStepsAcrossRestarts(whose, 'inquiry-ordered', 'manifest')
     .findLast(({details}) => details.matter)
     ?.details.matter?.replace(/\s*\n\s*/g, ' ')
 
-export const categoryName = ({category}: DocketTable): string =>
+export const formatComplaintCategoryInThai = ({category}: DocketTable): string =>
   category === 'other' ? 'การปฏิบัติหน้าที่หรือความประพฤติของเจ้าหน้าที่' : thai(`docket.category.${category}`)
 
 /**
@@ -173,7 +177,7 @@ export const categoryName = ({category}: DocketTable): string =>
  * complaint's title is never used, because the complainant may have written it.
  */
 export const describeAccusation = (whose: ProceedingsView & Pick<Dossier, 'docket'>): string =>
-  statedMatter(whose) || categoryName(whose.docket)
+  statedMatter(whose) || formatComplaintCategoryInThai(whose.docket)
 
 /** A dotted placeholder for a signer's name that is written in by hand. */
 export const signerNamePlaceholder = `(${dots(40)})`
@@ -190,7 +194,7 @@ export const buildAccusationQuestion = (whose: Parameters<typeof describeAccusat
   })
 
 /** Builds the notices, shown beside a step's document, that the document has been amended. */
-export const amendmentNotes = (steps: readonly DocketStep[], id: string, t: Translate) =>
+export const buildAmendmentNotices = (steps: readonly DocketStep[], id: string, t: Translate) =>
   steps
     .filter((step) => step.kind === 'amended' && step.details.paperStepId === id)
     .map(({onDay: day}) => ({text: t('docket.paperAmended', {day}), href: null}))

@@ -4,8 +4,8 @@ import {anonymousActor, type Deps, type Tx} from '#core'
 import {conflict, type Message, Refusal, readJson} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {type ApprovalKind, type ApprovalResult, diffDocumentLines, headingBlock, textBlock} from '#services/approvals'
-import {shippedBody} from '#services/documents'
-import {freeOutsideNumber} from '#services/registers'
+import {buildBodyFromStandardWording} from '#services/documents'
+import {releaseExternalDocumentNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {docketById, docketStepById, docketSteps, loadDossier} from '../docket/docket.store.ts'
 import {docketStepSubject, docketSubject} from '../docket/docket.ts'
@@ -16,7 +16,7 @@ import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import {type ArchivedDocument, buildStepSigningCopy, stepTemplate} from './paper.ts'
 import {determineStepSafeguards} from './signer.ts'
-import {applyStepEffects, takeStep} from './step.actions.ts'
+import {applyStepEffects, recordOrSubmitDocketStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
 import {parseStepForm} from './step-form.ts'
 import {buildOrderCoveringMemo, parseStoredStepDocument} from './step-wording.ts'
@@ -90,7 +90,7 @@ export const docketStepApproval: ApprovalKind = {
   },
   async propose(tx, deps, id) {
     const {docketId, kind, accusedId, typed} = await docketSteps.locked(tx, id, null)
-    const again = await takeStep(tx, deps, {
+    const again = await recordOrSubmitDocketStep(tx, deps, {
       docketId,
       kind,
       accusedId,
@@ -117,7 +117,7 @@ async function listSigningObstacles(at: DocketStepContext, row: DocketStepTable,
  */
 function restoreDefaultWording(stored: string): StepDocument {
   const paper = readStepDocument(stored)
-  if (paper.wording) return {...paper, ...shippedBody(paper.wording).document}
+  if (paper.wording) return {...paper, ...buildBodyFromStandardWording(paper.wording).document}
   // Documents from earlier releases have a dotted blank where they cite an unnumbered order. Remove it for the
   // comparison.
   return readStepDocument(stored.replace(/ ที่ \.{20}(?= ลงวันที่)/g, ''))
@@ -160,7 +160,7 @@ async function handleApprovalEnded(
   await invalidateAllAbilities(tx)
   if (state !== 'approved') {
     await docketSteps.change(tx, row, {state: 'returned', withdrawnReason: text}, 'step-returned', {unitId})
-    await freeOutsideNumber(tx, docketStepSubject, id)
+    await releaseExternalDocumentNumber(tx, docketStepSubject, id)
     await refreshDocketState(tx, docketId)
     return
   }

@@ -5,7 +5,7 @@ import {readJson} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
 import {overseerRoles} from '#services/alerts'
-import {buildOfficeAuthority} from '#services/approvals'
+import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
   type DocumentInterests,
   isSamePerson,
@@ -133,7 +133,7 @@ export async function loadStepSigningPolicy(
 ): Promise<SigningPolicy> {
   const office: Office = (signed === 'past-governor' && (await findGovernorSubstitute(at))) || 'governor'
   return {
-    ...buildOfficeAuthority(typing, {
+    ...buildSigningPolicyForOffices(typing, {
       offices: ['governor', office],
       unitId: at.docket.unitId,
       matter: disciplineDocumentType,

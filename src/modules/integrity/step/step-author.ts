@@ -2,11 +2,11 @@
 import {type Actor, type Deps, type Reader, recordReadAccess, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {findOpenDecision, listDecisionSteps, withdrawRequest} from '#services/approvals'
-import {type Authorship, type EditableDocument, type RequireAuthor, wordingPath} from '#services/documents'
+import {type DocumentAuthorAccess, type EditableDocument, type RequireAuthor, wordingPath} from '#services/documents'
 import {nameWithoutTitle} from '#thai'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketStepById, docketSteps, loadDossier} from '../docket/docket.store.ts'
-import {docketPath, docketRecord, docketStepPath, docketStepSubject} from '../docket/docket.ts'
+import {buildDocketRecordReference, docketPath, docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocketForAction} from '../docket/lock.ts'
@@ -28,7 +28,7 @@ async function getWordingStage(
   actor: Actor,
   dossier: Dossier,
   row: DocketStepTable,
-): Promise<Authorship['stage']> {
+): Promise<DocumentAuthorAccess['stage']> {
   if (!parseStoredStepDocument(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
   if (row.state === 'proposed') {
     const request = await findOpenDecision(db, docketStepSubject, row.id)
@@ -111,7 +111,7 @@ export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => 
   const isProposed = row.state === 'proposed'
   const seen = {unitId: docket.unitId, after: {step: row.kind}}
   return {
-    record: docketRecord(docket),
+    record: buildDocketRecordReference(docket),
     href: isProposed ? docketPath(docket.id) : `${docketStepPath(docket.id, id)}/paper`,
     stage: await getWordingStage(db, caller.actor, dossier, row),
     checkText: (wording) =>

@@ -9,7 +9,7 @@ import {filterUploadsByField} from '#services/files'
 import {requiredScansField} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {buildFormWidgets, type Ctx, type Fields, field, type RequestState, type Upload} from '#web'
-import {zodProblems} from '#web/fields'
+import {zodErrorToFieldErrors} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
@@ -118,7 +118,7 @@ export async function parseStepAnswers(asks: Fields, body: RequestState['body'])
   for (const [name, {schema}] of Object.entries(asks)) {
     const read = await z.object({[name]: schema}).safeParseAsync({[name]: body[name]})
     if (read.success) answers[name] = read.data[name]
-    else problems.push(...zodProblems(read.error))
+    else problems.push(...zodErrorToFieldErrors(read.error))
   }
   return {answers, problems}
 }

@@ -1,7 +1,7 @@
 // The editable wording of a docket step's document, and of the covering memorandum with which an order is submitted.
 
 import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
-import {shippedBody, type Wording} from '#services/documents'
+import {buildBodyFromStandardWording, type Wording} from '#services/documents'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
@@ -14,7 +14,7 @@ export const coveringMemoName = 'docket-memo'
  * office-defined default.
  */
 export function buildStepDocumentBody({docket}: Dossier, name: string, parts: Omit<Wording, 'kind' | 'unitId'>) {
-  const {document, wording} = shippedBody({kind: `docket.${name}`, unitId: docket.unitId, ...parts})
+  const {document, wording} = buildBodyFromStandardWording({kind: `docket.${name}`, unitId: docket.unitId, ...parts})
   return {...document, wording}
 }
 
@@ -36,7 +36,7 @@ export function buildOrderCoveringMemo(kind: DocketStepTable['kind'], unitId: st
   // Decide how to present the note for the signer. For an amendment or revocation, the note is the submitting officer's
   // opinion. For any other order, it quotes a sub-commission's resolution, which the signer must follow.
   const isOpinion = kind === 'amended' || kind === 'revoked'
-  const {document, wording} = shippedBody({
+  const {document, wording} = buildBodyFromStandardWording({
     kind: `docket.${kind}.${note ? 'noted-memo' : 'memo'}`,
     unitId,
     shipped: `

@@ -11,7 +11,7 @@ import {docketStepSubject} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {refreshDocketState} from '../docket/lock.ts'
-import {alertNewBars} from '../docket/oversight.ts'
+import {raiseAlertsForNewAccessBars} from '../docket/oversight.ts'
 import {type ArchivedDocument, addProvinceToAddressee, stepTemplate} from './paper.ts'
 import type {DocketStepContext, StepDocument, StepDraft} from './step.ts'
 
@@ -99,7 +99,7 @@ export async function writeStep<K extends DocketStepName>(tx: Tx, at: DocketStep
   if (paper && !isProposed) await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: row.onDay})
   if (kind === 'added') {
     await refreshDocketAccess(tx, docket.id)
-    await alertNewBars(tx, at)
+    await raiseAlertsForNewAccessBars(tx, at)
   }
   return {id, dossier: await refreshDocketState(tx, docket.id)}
 }

@@ -2,17 +2,17 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalid, notFound, readJson} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {submitForApproval, withdrawReturnedRequest} from '#services/approvals'
-import {archiveIssuedDocument, copyWording, rewordedBody} from '#services/documents'
+import {archiveIssuedDocument, copyWording, loadBodyWithCustomWording} from '#services/documents'
 import {buildRecordingContext, markFromPaper, noteLateEntry} from '#services/from-paper'
-import {freeOutsideNumber} from '#services/registers'
+import {releaseExternalDocumentNumber} from '#services/registers'
 import type {RequestState, Upload} from '#web'
 import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
-import {disciplineDocumentType, docketRecord, docketStepSubject} from '../docket/docket.ts'
+import {buildDocketRecordReference, disciplineDocumentType, docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
 import {isBarredFromDocket, refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocketForAction} from '../docket/lock.ts'
-import {listStepsEver} from '../docket/state.ts'
+import {listStepsAcrossRestarts} from '../docket/state.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
@@ -53,7 +53,8 @@ export const findStepAvailableDate = (kind: StepKind, now: DocketSnapshot, isDat
  * Counts the steps of this kind already taken. A form submits the count from when it was opened, to detect a duplicate
  * of a repeatable step.
  */
-export const countStepsTaken = (kind: StepKind, now: DocketSnapshot): number => listStepsEver(now, kind.kind).length
+export const countStepsTaken = (kind: StepKind, now: DocketSnapshot): number =>
+  listStepsAcrossRestarts(now, kind.kind).length
 
 /**
  * Returns the accused whom a step concerns, or null for a step about the whole docket. `accusedId` may be null if there
@@ -81,7 +82,7 @@ type TakeStepInput = {
  * @returns The step's ID.
  * @throws Refusal not-found, forbidden or invalid; conflict if the step is not available now.
  */
-export async function takeStep(tx: Tx, deps: Deps, taken: TakeStepInput): Promise<string> {
+export async function recordOrSubmitDocketStep(tx: Tx, deps: Deps, taken: TakeStepInput): Promise<string> {
   const {docketId, accusedId = null, body, uploads = []} = taken
   const kind = findDocketStepKind(taken.kind)
   if (!kind?.by) throw notFound()
@@ -127,7 +128,8 @@ async function inheritWording(tx: Tx, {docket}: DocketStepContext, id: string, e
   const paper = parseStoredStepDocument(row)
   if (!paper?.wording || earlier?.state !== 'returned' || earlier.accusedId !== row.accusedId) return
   const ofMemo = paper.form === 'order' ? [buildOrderCoveringMemo(row.kind, docket.unitId, paper).wording] : []
-  for (const wording of [paper.wording, ...ofMemo]) await copyWording(tx, wording, earlierId, id, docketRecord(docket))
+  for (const wording of [paper.wording, ...ofMemo])
+    await copyWording(tx, wording, earlierId, id, buildDocketRecordReference(docket))
 }
 
 /**
@@ -137,7 +139,7 @@ async function inheritWording(tx: Tx, {docket}: DocketStepContext, id: string, e
 async function storeWording(tx: Tx, id: string, unitId: string): Promise<void> {
   const row = await docketSteps.locked(tx, id, null)
   const stored = parseStoredStepDocument(row)
-  const body = stored?.wording && (await rewordedBody(tx.db, stored.wording, id))
+  const body = stored?.wording && (await loadBodyWithCustomWording(tx.db, stored.wording, id))
   if (!body) return
   const paper = JSON.stringify({...stored, ...body, urgency: body.urgency})
   if (paper !== row.paper) await docketSteps.change(tx, row, {paper}, 'step-proposed', {unitId})
@@ -209,7 +211,7 @@ type Numbering = {letter: string; reason: string | null}
  * Records the number that a step's document received in the register of confidential documents, often after signature.
  * Changing an existing number requires a reason.
  */
-export async function numberStep(
+export async function recordStepDocumentNumber(
   tx: Tx,
   deps: Deps,
   {id, docketId, kind}: DocketStepTable,
@@ -221,7 +223,7 @@ export async function numberStep(
   if (row.letter !== null && (reason === null || !canEnterStepNumber(row))) throw conflict('docket.problem.numbered')
   if (findDocketStepKind(row.kind)?.isOrder) {
     const at = {...buildStepContext(tx, deps, dossier), today: row.onDay}
-    await freeOutsideNumber(tx, docketStepSubject, id)
+    await releaseExternalDocumentNumber(tx, docketStepSubject, id)
     const problems = await validateDocketOrderNumber(at, letter)
     if (problems.length > 0) throw invalid(problems)
     await registerOrderNumber(tx, at, id, letter)

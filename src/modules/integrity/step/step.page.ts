@@ -14,7 +14,7 @@ import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {docketStepKinds, findDocketStepKind} from '../kinds.ts'
-import {amendmentNotes, getStepPaperSigner, translateStepSummary} from './paper.ts'
+import {buildAmendmentNotices, getStepPaperSigner, translateStepSummary} from './paper.ts'
 import {canEnterStepNumber, findStepAvailableDate, getStepAvailability} from './step.actions.ts'
 import {buildStepWordingLinks} from './step-author.ts'
 
@@ -82,7 +82,7 @@ function buildStepView(
     state,
     what: formatStepName(opened, kind, accusedId, t),
     undone: state === 'done' || state === 'proposed' ? null : t(`docket.stepState.${state}`),
-    amendments: amendmentNotes(opened.steps, id, t),
+    amendments: buildAmendmentNotices(opened.steps, id, t),
     onDay,
     letter,
     words: text,
@@ -134,7 +134,7 @@ export async function buildStepViews(
 }
 
 /** Links each available step that was returned by an approver to a form prefilled with the earlier input. */
-export function linkReturnedSteps(
+export function addResubmissionLinks(
   links: readonly StepLink[],
   steps: Awaited<ReturnType<typeof buildStepViews>>['steps'],
 ) {

@@ -2,7 +2,7 @@ import {type Deps, recordReadAccess} from '#core'
 import {conflict, newId, notFound, readJson} from '#lib'
 import {showIssuedDocument} from '#services/documents'
 import {type Ctx, type FormValues, formModel, parseQueryParams, type Routes, translatorFor} from '#web'
-import {docketConsequences} from '../correction/consequences.ts'
+import {createDocketCorrectionPreview} from '../correction/consequences.ts'
 import {showRetainedOrder} from '../disposal/destroyed.routes.ts'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketStepById, docketSteps} from '../docket/docket.store.ts'
@@ -12,13 +12,13 @@ import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {listOrderNumberConfirmations} from './order-number.ts'
-import {amendmentNotes, stepTemplate} from './paper.ts'
+import {buildAmendmentNotices, stepTemplate} from './paper.ts'
 import {
   countStepsTaken,
   findStepAvailableDate,
   getStepAvailability,
+  recordOrSubmitDocketStep,
   resolveStepAccused,
-  takeStep,
 } from './step.actions.ts'
 import {formatStepName} from './step.page.ts'
 import {buildStepForm, stepDateFields} from './step-form.ts'
@@ -38,7 +38,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     adapt: () => stepDateFields,
     questions: (at, days, {state}) =>
       listOrderNumberConfirmations(at, at.kind, {letter: state.body.letter, onDay: Reflect.get(days, 'onDay')}),
-    follows: async (db, at, t) => (at.kind.kind === 'revoked' ? docketConsequences(deps)(db, at, t) : []),
+    follows: async (db, at, t) => (at.kind.kind === 'revoked' ? createDocketCorrectionPreview(deps)(db, at, t) : []),
     page: ({kind, ...at}, t) => ({
       title: formatStepName(at, kind.kind, at.who?.id ?? null, t),
       lead: `${at.docket.title} · ${t(at.fromPaper ? 'docket.fromPaper.lead' : `${kind.area}.${kind.kind}.lead`)}`,
@@ -46,7 +46,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       action: at.fromPaper ? appendQueryParam(at.path, 'paper=1') : at.path,
     }),
     view: 'integrity/step/form',
-    // The form is built here because each step kind has its own questions. `takeStep` parses them after checking that
+    // The form is built here because each step kind has its own questions. `recordOrSubmitDocketStep` parses them after checking that
     // the step is available.
     async model({kind, ...at}, {page, state}, ctx) {
       const t = translatorFor(ctx)
@@ -72,7 +72,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     },
     async run(tx, {docket: {id}, kind, fromPaper}, _, {ctx}) {
       const {body, uploads} = ctx.state
-      await takeStep(tx, deps, {
+      await recordOrSubmitDocketStep(tx, deps, {
         docketId: id,
         kind: kind.kind,
         accusedId: parseQueryParams(ctx).accused ?? null,
@@ -131,6 +131,6 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const since =
     step.state === 'withdrawn' || step.state === 'revoked'
       ? [{text: t(step.state === 'revoked' ? 'docket.paperRevoked' : 'docket.paperWithdrawn'), href: null}]
-      : amendmentNotes(opened.steps, step.id, t)
+      : buildAmendmentNotices(opened.steps, step.id, t)
   await showIssuedDocument(ctx, deps, stepTemplate, step.id, {since})
 }

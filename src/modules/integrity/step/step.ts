@@ -176,5 +176,5 @@ export const defineStepKind = <K extends DocketStepName, A extends StepQuestions
  * Returns 'next', meaning that the step is required now, if the condition is truthy, and otherwise false. For use in a
  * step kind's `when`.
  */
-export const nextStepIf = (condition: unknown): 'next' | false => (condition ? 'next' : false)
-export const possibleStepIf = (condition: unknown): 'possible' | false => (condition ? 'possible' : false)
+export const markStepAsNextIf = (condition: unknown): 'next' | false => (condition ? 'next' : false)
+export const markStepAsOptionalIf = (condition: unknown): 'possible' | false => (condition ? 'possible' : false)

@@ -5,7 +5,7 @@ import type {AgendaProposalKind} from '#services/agenda-offers'
 import {listAgreementsForAgenda} from './agreement.store.ts'
 import {agreementTitle} from './agreement.ts'
 
-export const agreementAgendaOfferKind: AgendaProposalKind = {
+export const agreementAgendaProposalKind: AgendaProposalKind = {
   label: 'agreement.offered',
   may: (ability) => canSome(ability, 'offer', 'Agreement'),
   async offers({db}, ability, which) {

@@ -21,10 +21,10 @@ export type NewAgreement = Input<typeof newAgreementFields>
  * which stay the same.
  */
 export const agreementTermsFields = {
-  makerName: field.omissible(field.text(255)),
-  makerPost: field.omissible(field.text(255)),
-  receiverName: field.parsedBy(field.text(255), optionalText(255)),
-  receiverPost: field.omissible(field.text(255)),
+  makerName: field.asRemovableField(field.text(255)),
+  makerPost: field.asRemovableField(field.text(255)),
+  receiverName: field.withSchema(field.text(255), optionalText(255)),
+  receiverPost: field.asRemovableField(field.text(255)),
   scale: field.radios(scoringScales, 'agreement.scale', {help: 'agreement.field.scaleHelp'}),
   periods: field.custom(
     {

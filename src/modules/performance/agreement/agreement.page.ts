@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import type {Problem} from '#lib'
 import {decisionPath, decisionStateBadge, type PartySignature} from '#services/approvals'
 import {type PaperRecordTable, parseScanIds} from '#services/from-paper'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import type {ApprovalRequestWithAccess} from '../approval-requests.store.ts'
 import type {CascadeDeviation} from '../cascade/negotiation.ts'
@@ -13,8 +13,8 @@ import {formatWeight, fullWeight} from '../decimal.ts'
 import {findUnadoptedFrameworkVersion, frameworkName, getFrameworkVersion} from '../framework/framework.ts'
 import {withAssessedFigures} from '../indicator/assessment.ts'
 import type {AgreementDraft} from '../indicator/indicator.actions.ts'
-import {isIndicatorDropped, validateIndicatorsForSigning, weightsTotal} from '../indicator/indicator.ts'
-import {formatManualEntryNote, measurementLines} from '../indicator/measurement.ts'
+import {isIndicatorDropped, sumIndicatorWeights, validateIndicatorsForSigning} from '../indicator/indicator.ts'
+import {describeIndicatorMeasurement, formatManualEntryNote} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {buildOutdatedReportNotice, type OutdatedReport} from '../report/outdated.ts'
 import {buildAgreementReportRow} from '../report/report.page.ts'
@@ -115,8 +115,8 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
     change: buildOpenChangeView(read, writes, reader),
     deviations: read.deviations,
     indicators: buildIndicatorRows(read, writes, reader),
-    total: formatWeight(weightsTotal(draft?.indicators ?? read.indicators)),
-    whole: weightsTotal(draft?.indicators ?? read.indicators) === fullWeight,
+    total: formatWeight(sumIndicatorWeights(draft?.indicators ?? read.indicators)),
+    whole: sumIndicatorWeights(draft?.indicators ?? read.indicators) === fullWeight,
     dropped: read.indicators.filter(isIndicatorDropped).map(({id, name}) => ({name, href: indicatorPath(id)})),
     noIndicators: t(writes ? 'agreement.noIndicatorsTodo' : 'agreement.noIndicators'),
     reports: isAgreementInForce(row) ? reports.map((report) => buildAgreementReportRow(report, read, reader)) : [],
@@ -143,7 +143,7 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
     // signing.
     otherFiles: read.files.filter(({id}) => !read.marks.flatMap(parseScanIds).includes(id)),
     panels: read.panels,
-    ...historyModel(read.history),
+    ...toHistoryViewModel(read.history),
   }
 }
 
@@ -284,7 +284,10 @@ function buildIndicatorRows(
       weight: formatWeight(each.weight),
       targets: formatIndicatorTargets(each, t),
       baseline: baselines.get(each.id) ?? null,
-      measurement: [...measurementLines(each, t), formatManualEntryNote(each, latest.get(each.id), t)].filter(Boolean),
+      measurement: [
+        ...describeIndicatorMeasurement(each, t),
+        formatManualEntryNote(each, latest.get(each.id), t),
+      ].filter(Boolean),
       measure:
         writes && each.direction !== 'yes-no' ? `${agreementPath(row.id)}/indicators/${each.id}/measurement` : null,
       score: formatOptionalScore(latest.get(each.id)?.score),

@@ -5,20 +5,20 @@ import {type Reader, translator} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  createNameFreezer,
+  createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
   numericCell,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {formatDay} from '#thai'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
-import {describeDeviation} from '../cascade/negotiation.ts'
+import {describeCascadeDeviation} from '../cascade/negotiation.ts'
 import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
-import {measurementLines} from '../indicator/measurement.ts'
+import {describeIndicatorMeasurement} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {type AgreementWithUnitName, agreementById} from './agreement.store.ts'
 import {agreementPath, agreementSubject, agreementTitle, formatAgreementParty} from './agreement.ts'
@@ -30,9 +30,9 @@ import {
   formatIndicatorTargets,
   getEditionAfterChange,
 } from './change.ts'
-import {agreementBody, requireAgreementAuthor} from './clauses.ts'
+import {buildAgreementClauses, requireAgreementAuthor} from './clauses.ts'
 import {agreementSigningRoutes} from './parties.ts'
-import {loadAgreementInterests} from './signer.actions.ts'
+import {loadAgreementConflictsOfInterest} from './signer.actions.ts'
 import {finishAgreementApproval, proposeAgreement, reopenAgreement} from './signing.actions.ts'
 
 const thai = translator('th')
@@ -51,9 +51,9 @@ export const agreementApproval: ApprovalKind = {
   },
   async warnings({db}, id, lang) {
     const t = translator(lang)
-    return (await loadCascadeDeviations(db, id, t)).map((deviation) => describeDeviation(deviation, t))
+    return (await loadCascadeDeviations(db, id, t)).map((deviation) => describeCascadeDeviation(deviation, t))
   },
-  stake: loadAgreementInterests,
+  stake: loadAgreementConflictsOfInterest,
   // `signedOn` is null, because an official's signature on the earlier text does not apply to the resubmitted text.
   propose: (tx, deps, id, {note}) => proposeAgreement(tx, deps, id, {note, version: null, signedOn: null}),
   ended: finishAgreementApproval,
@@ -67,7 +67,7 @@ async function drawAgreement(
 ): Promise<ApprovalRequest | null> {
   const found = await agreementById(db, id)
   if (!found) return null
-  const {say, usedNames} = createNameFreezer(frozen)
+  const {say, usedNames} = createSubmittedNameLookup(frozen)
   const row = {...found, unitName: say(found.unitId, found.unitName)}
   const change = row.state === 'signed' ? await findOpenAgreementChange(db, id) : undefined
   const before = buildAgreementEdition(row, await listAgreementIndicators(db, id))
@@ -79,7 +79,8 @@ async function drawAgreement(
     {kind: 'heading', text: change ? 'ตัวชี้วัดหลังการเปลี่ยนแปลง' : 'ตัวชี้วัด'},
     indicatorTable(after.indicators),
   ]
-  const firstBody = say('agreementText', frozen ? 'summary' : 'clauses') === 'clauses' ? agreementBody : summaryBody
+  const firstBody =
+    say('agreementText', frozen ? 'summary' : 'clauses') === 'clauses' ? buildAgreementClauses : summaryBody
   return {
     unitId: row.unitId,
     unitName: row.unitName,
@@ -93,7 +94,7 @@ async function drawAgreement(
 const closing = 'ทั้งสองฝ่ายเข้าใจคำรับรองนี้ตรงกัน จึงลงนามไว้เป็นหลักฐาน'
 
 const changeBody = ({unitId}: AgreementWithUnitName, reason: string, blocks: DocumentBlock[]) =>
-  shippedBody({
+  buildBodyFromStandardWording({
     kind: 'agreement-change',
     unitId,
     shipped: `ทั้งสองฝ่ายตกลงเปลี่ยนแปลงตัวชี้วัด เนื่องจาก{เหตุที่เปลี่ยนแปลง}\n{ตัวชี้วัด}\n${closing}`,
@@ -139,7 +140,7 @@ const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
       documentCell(row.name),
       documentCell(row.measure),
       numericCell(formatWeight(row.weight)),
-      documentCell([formatIndicatorTargets(row, thai), ...measurementLines(row, thai)].join('; ')),
+      documentCell([formatIndicatorTargets(row, thai), ...describeIndicatorMeasurement(row, thai)].join('; ')),
     ]),
 })
 

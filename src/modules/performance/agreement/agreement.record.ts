@@ -1,10 +1,10 @@
 // Registers the record types of agreements. A user who may read an agreement may read its events and the evidence for
 // its results; an official responsible for an indicator may read those of that indicator.
 import {can, canSome, type RecordKind} from '#core'
-import {indicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
+import {loadIndicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
 import {visibleResultIds} from '../indicator/result.store.ts'
 import {indicatorPath, indicatorResultSubject, indicatorSubject} from '../indicator/result.ts'
-import {agreements, ownAgreementRequests} from './agreement.store.ts'
+import {agreements, manageableAgreementRequestsCondition} from './agreement.store.ts'
 import {agreementSubject} from './agreement.ts'
 
 const draftFields = new Set([
@@ -33,13 +33,13 @@ export const agreementRecords: Record<string, RecordKind> = {
   [agreementSubject]: {
     ...(agreements.record[agreementSubject] as RecordKind),
     fields: filterHistoryFields,
-    ownRequests: ownAgreementRequests,
+    ownRequests: manageableAgreementRequestsCondition,
   },
   [indicatorSubject]: {
     label: 'agreement.indicatorOne',
     readable: (db, ability) => (canSome(ability, 'read', agreementSubject) ? visibleIndicatorIds(db, ability) : null),
     href: indicatorPath,
-    names: indicatorNames,
+    names: loadIndicatorNames,
   },
   [indicatorResultSubject]: {
     label: 'agreement.resultOne',

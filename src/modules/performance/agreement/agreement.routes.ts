@@ -5,7 +5,7 @@ import {listPartySignatures} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {listPaperEntries} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -21,7 +21,7 @@ import {
 } from '#web'
 import {listApprovalRequestsWithAccess} from '../approval-requests.store.ts'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
-import {findClosingLink} from '../closing/closing.store.ts'
+import {findAgreementClosingUrl} from '../closing/closing.store.ts'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {type AgreementLevel, agreementFrameworks, agreementLevels, frameworkName} from '../framework/framework.ts'
@@ -116,7 +116,7 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   }
   const place = idPattern.test(after) ? after : null
   const agreed = await listAgreementYears(deps.db, ability)
-  const list = await arrangeList(ctx, agreementsSource(deps.db, reader, filter), {pageSize})
+  const list = await applyListSortAndGrouping(ctx, agreementsSource(deps.db, reader, filter), {pageSize})
   const found =
     list.rows ??
     (agreed.includes(filter.fiscalYear)
@@ -137,7 +137,9 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
     isWhole && isPresent && agreed.length > 0
       ? await loadOutstandingWork(deps, filter.fiscalYear, reader)
       : {waiting: null, earlier: null}
-  const closing = agreed.includes(filter.fiscalYear) ? await findClosingLink(deps.db, ability, filter.fiscalYear) : null
+  const closing = agreed.includes(filter.fiscalYear)
+    ? await findAgreementClosingUrl(deps.db, ability, filter.fiscalYear)
+    : null
   const page = agreementsPage(data, reader)
   const quickFilters = linksToOpenWork(open.waiting, open.earlier)
   return list.complete({...page, years: list.keptIn(page.years), ...open, quickFilters, closing})

@@ -2,8 +2,8 @@ import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
-import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
-import {findAgreementResolvingForm} from '../resolving-forms.store.ts'
+import {hasTargets, sumIndicatorWeights} from '../indicator/indicator.ts'
+import {findFormToFixAgreementBreach} from '../resolving-forms.store.ts'
 import {loadAgreementsForRuleCheck, loadIndicatorsForRuleCheck} from './agreement.store.ts'
 import {agreementSubject, agreementTitle} from './agreement.ts'
 
@@ -46,7 +46,7 @@ export const agreementRuleSubject: RuleSubject = {
         scale: row.scale,
         // Weights are summed as whole hundredths of a percent and divided afterwards, because adding floats would not
         // give exact totals such as 99.99.
-        weightsTotal: weightsTotal(own) / 100,
+        weightsTotal: sumIndicatorWeights(own) / 100,
         indicators: own.length,
         indicatorsWithoutTargets: own.filter((each) => !hasTargets(each, row.scale)).length,
         signedOn: row.signedOn,
@@ -55,6 +55,6 @@ export const agreementRuleSubject: RuleSubject = {
       return {id: row.id, unitId: row.unitId, label: agreementTitle(row), facts}
     })
   },
-  mend: findAgreementResolvingForm,
+  mend: findFormToFixAgreementBreach,
   mayMend: (ability, record) => can(ability, 'draft', agreementSubject, record),
 }

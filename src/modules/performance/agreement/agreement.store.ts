@@ -180,7 +180,7 @@ export const findOfficialAsParty = (db: Reader, id: string) =>
  * Builds the SQL condition for the approval requests on agreements that the user may manage as their submitter. If an
  * official submitted their own personal agreement, no one else may manage that request until the official leaves.
  */
-export const ownAgreementRequests = (_: Reader, ability: Ability) =>
+export const manageableAgreementRequestsCondition = (_: Reader, ability: Ability) =>
   sql<boolean>`exists (select 1 from agreement where agreement.id = decision.subject_id
     and ${visible(ability, 'propose', agreementSubject, 'agreement')}
     and (${authoredRequestsCondition(ability)} or not exists (select 1 from account join official on official.id = account.official_id

@@ -3,13 +3,13 @@ import {loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskItem} f
 import {dashboardPath} from '../dashboard/year-context.ts'
 import {indicatorResultPath, indicatorsPath} from '../indicator/result.ts'
 import {
-  agreementNames,
   countMissingResults,
   countOverdueAgreementReports,
+  listMissingIndicatorResults,
   listOverdueAgreementReports,
   listRecentOutdatedReports,
   listReportsToVerify,
-  listResultsMissing,
+  loadAgreementTitleParts,
 } from '../report/report.store.ts'
 import {agreementReportPath} from '../report/report.ts'
 import {agreementPath, agreementsPath} from './agreement.ts'
@@ -21,7 +21,7 @@ type Report = {agreementId: string; period: number; returnReason?: string | null
  * is submitted and verified.
  */
 async function reportItems(db: Reader, reports: readonly Report[]): Promise<TaskItem[]> {
-  const names = await agreementNames(
+  const names = await loadAgreementTitleParts(
     db,
     reports.map(({agreementId}) => agreementId),
   )
@@ -69,7 +69,7 @@ export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) =
     tasks.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#waiting`, tone: 'info'})
   if (results > 0) {
     const named = await loadTaskItems(results, async () =>
-      (await listResultsMissing(db, ability, today, maxTaskItems)).map(({id, name, period, fiscalYear}) => ({
+      (await listMissingIndicatorResults(db, ability, today, maxTaskItems)).map(({id, name, period, fiscalYear}) => ({
         about: {key: 'agreement.tile.item', values: {name, months: period, year: String(fiscalYear)}},
         form: indicatorResultPath(id, period),
       })),

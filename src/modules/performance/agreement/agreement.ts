@@ -7,8 +7,8 @@ import {type AgreementLevel, agreementFrameworks, getFrameworkVersion} from '../
 import type {AgreementState, AgreementTable} from '../tables.ts'
 
 export const agreementSubject = 'Agreement'
-export const agreementMatter = 'performance-agreement'
-export const agreementChangePaperAct = 'agreement-change-signed'
+export const agreementDocumentType = 'performance-agreement'
+export const agreementChangeOnPaperKey = 'agreement-change-signed'
 export const agreementsPath = '/agreements'
 export const renewalPath = `${agreementsPath}/renewal`
 export const agreementPath = (id: string): string => `${agreementsPath}/${id}`

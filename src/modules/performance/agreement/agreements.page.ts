@@ -1,9 +1,9 @@
 import {canSome} from '#core'
 import {fiscalYearOf} from '#thai'
-import {buildPager, formModel, type PageReader, type PersonalReader, pageHead, withQuery} from '#web'
-import {scoreNotes} from '../dashboard/indicator-row.ts'
+import {buildPager, formModel, type PageReader, type PageReaderWithActor, pageHead, withQuery} from '#web'
+import {listAgreementScoreNotes} from '../dashboard/indicator-row.ts'
 import type {ScoredAgreement} from '../dashboard/scoring.ts'
-import {agreementTabs} from '../dashboard/year-context.ts'
+import {buildAgreementYearTabs} from '../dashboard/year-context.ts'
 import {formatScore} from '../decimal.ts'
 import {agreementFrameworks, frameworkName} from '../framework/framework.ts'
 import {formatOutdatedReportWarning} from '../report/outdated.ts'
@@ -37,7 +37,7 @@ type AgreementsPageData = {
 /** Builds the model of the agreement list page, `/agreements`. */
 export function agreementsPage(
   {rows, scored, years, filter, after, more, total}: AgreementsPageData,
-  reader: PersonalReader,
+  reader: PageReaderWithActor,
 ) {
   const {ability, lang, t} = reader
   const {fiscalYear, framework, state, text} = filter
@@ -49,7 +49,7 @@ export function agreementsPage(
     period: formatReportingPeriod(found?.scorePeriod ?? undefined, t),
     notDue: formatWeightNotDue(found?.notDue ?? 0, t),
     outdated: found?.outdated ? formatOutdatedReportWarning(found.outdated, t) : null,
-    scoreNotes: found ? scoreNotes(found, t) : [],
+    scoreNotes: found ? listAgreementScoreNotes(found, t) : [],
   })
   const hiddenFields = (names: Record<string, string>) =>
     Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
@@ -58,7 +58,7 @@ export function agreementsPage(
     lead: t('agreement.list.lead', {count: total, year: fiscalYear}),
     add,
     renewal: add && (fiscalYear === fiscalYearOf(reader.today) + 1 ? `${renewalPath}?year=${fiscalYear}` : renewalPath),
-    ...agreementTabs('agreements', {...reader, year: fiscalYear}),
+    ...buildAgreementYearTabs('agreements', {...reader, year: fiscalYear}),
     years: years.map((year) => ({
       label: String(year),
       href: buildListUrl({...filter, fiscalYear: year}),

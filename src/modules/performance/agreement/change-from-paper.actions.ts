@@ -1,23 +1,23 @@
 // Records a change to an agreement that both parties signed on paper before it was entered in Mukda.
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
-import {correctEarlierApproval, submitForApproval, withdrawEarlierApproval} from '#services/approvals'
+import {correctPriorPaperApproval, submitForApproval, withdrawPriorPaperApproval} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   markFromPaper,
-  type PaperAct,
+  type OnPaperHandler,
   type PaperRecordTable,
   type ScannedPaper,
   withdrawSignatures,
 } from '#services/from-paper'
 import type {Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementChangePaperAct, agreementMatter, agreementSubject, hasExternalReceiver} from './agreement.ts'
+import {agreementChangeOnPaperKey, agreementDocumentType, agreementSubject, hasExternalReceiver} from './agreement.ts'
 import {agreementChanges, findOpenAgreementChange, listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition, compareAgreementEditions, getEditionAfterChange} from './change.ts'
 import {canManageAgreementPaperRecord} from './from-paper.actions.ts'
@@ -58,8 +58,8 @@ async function validateEditionDateOrder(
 ) {
   const {previous, next} = await neighbouringDays(db, row, change)
   return days.flatMap(([field, day]) => [
-    ...(previous && day < previous ? [problemAt(field, 'agreement.changeFromPaper.early', {day: previous})] : []),
-    ...(next && day > next ? [problemAt(field, 'agreement.changeFromPaper.late', {day: next})] : []),
+    ...(previous && day < previous ? [buildFieldError(field, 'agreement.changeFromPaper.early', {day: previous})] : []),
+    ...(next && day > next ? [buildFieldError(field, 'agreement.changeFromPaper.late', {day: next})] : []),
   ])
 }
 
@@ -92,12 +92,18 @@ export async function recordAgreementChangeFromPaper(
   if (problems.length > 0) throw invalid(problems)
   const field = input.makerName ? 'makerName' : 'makerSignedOn'
   await recordMakerPaperSignature(tx, deps, row, maker.doneOn, field, {partId: change.id, name: input.makerName})
-  await markFromPaper(tx, deps, agreementChangePaperAct, {subjectId: id, unitId: row.unitId, partId: change.id}, input)
+  await markFromPaper(
+    tx,
+    deps,
+    agreementChangeOnPaperKey,
+    {subjectId: id, unitId: row.unitId, partId: change.id},
+    input,
+  )
   const proposed = await agreementChanges.update(tx, change, {state: 'proposed', makerSignedOn: maker.doneOn})
   await agreements.change(tx, row, {}, 'change-proposed', proposed)
   const route = await chooseAgreementSigningRoute(deps, tx.db, row)
   const earlier = hasExternalReceiver(row) ? maker : {...input, firstSide: maker}
-  await submitForApproval(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
+  await submitForApproval(tx, deps, {matter: agreementDocumentType, subjectId: id, route, note: null, earlier})
   if (!hasExternalReceiver(row)) return
   const {version} = await agreements.locked(tx, id, null)
   await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
@@ -108,7 +114,7 @@ async function lockChange(tx: Tx, {subjectId, partId}: PaperRecordTable) {
   return {row, change: orNotFound((await listAgreementChanges(tx.db, row.id)).find(({id}) => id === partId))}
 }
 
-export const agreementChangeOnPaperHandler: PaperAct = {
+export const agreementChangeOnPaperHandler: OnPaperHandler = {
   label: 'agreement.changeFromPaper.act',
   subject: agreementSubject,
   async power(typing, on) {
@@ -125,7 +131,7 @@ export const agreementChangeOnPaperHandler: PaperAct = {
     // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = change.makerSignedOn === entry.doneOn ? doneOn : (change.makerSignedOn ?? doneOn)
     const problems = await validateEditionDateOrder(tx.db, row, change, [['doneOn', doneOn]])
-    if (makerSignedOn > doneOn) problems.push(problemAt('doneOn', 'agreement.fromPaper.makerLater'))
+    if (makerSignedOn > doneOn) problems.push(buildFieldError('doneOn', 'agreement.fromPaper.makerLater'))
     if (problems.length > 0) throw invalid(problems)
     if (makerSignedOn !== change.makerSignedOn) {
       const name = (await findAgreementPaperSigner(tx.db, row.id, change.id, 'maker')) ?? null
@@ -136,7 +142,7 @@ export const agreementChangeOnPaperHandler: PaperAct = {
       unitId: row.unitId,
     })
     const last = hasExternalReceiver(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
-    await correctEarlierApproval(tx, deps, {...entry, decisionId: change.decisionId}, last)
+    await correctPriorPaperApproval(tx, deps, {...entry, decisionId: change.decisionId}, last)
     if (change.edition === row.edition)
       await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: doneOn, isSamePaper: true})
   },
@@ -144,7 +150,7 @@ export const agreementChangeOnPaperHandler: PaperAct = {
     const {row, change} = await lockChange(tx, entry)
     if (change.edition !== row.edition || (await findOpenAgreementChange(tx.db, row.id)))
       throw conflict('agreement.changeFromPaper.followed')
-    await withdrawEarlierApproval(tx, {...entry, decisionId: change.decisionId}, reason)
+    await withdrawPriorPaperApproval(tx, {...entry, decisionId: change.decisionId}, reason)
     await withdrawSignatures(tx, entry)
     await undoAgreementChange(tx, row, change, {state: 'draft', makerSignedOn: null})
   },

@@ -2,14 +2,14 @@
 // other weights or targets.
 import type {Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
-import {formatValue, formatWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
 import {
-  fractionText,
+  describeIndicatorFormula,
+  describePeriodTargets,
+  describeRollUpMethod,
   parseYearlyTargets,
-  periodTargetsText,
-  rollUpText,
   withMeasurementDefaults,
 } from '../indicator/measurement.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
@@ -53,7 +53,7 @@ export const getEditionBeforeChange = ({
  */
 export const formatIndicatorTargets = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
   if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
-  return parseYearlyTargets(row).map(formatValue).join(' / ') || t('agreement.noTargets')
+  return parseYearlyTargets(row).map(formatIndicatorNumber).join(' / ') || t('agreement.noTargets')
 }
 
 const comparedFields: readonly [label: string, say: (row: IndicatorTable, t: Translate) => string][] = [
@@ -62,9 +62,9 @@ const comparedFields: readonly [label: string, say: (row: IndicatorTable, t: Tra
   ['agreement.field.measure', ({measure}) => measure],
   ['agreement.field.direction', ({direction}, t) => t(`agreement.direction.${direction}`)],
   ['agreement.field.targets', formatIndicatorTargets],
-  ['agreement.field.periodTargets', periodTargetsText],
-  ['agreement.field.fraction', fractionText],
-  ['agreement.field.combining', rollUpText],
+  ['agreement.field.periodTargets', describePeriodTargets],
+  ['agreement.field.fraction', describeIndicatorFormula],
+  ['agreement.field.combining', describeRollUpMethod],
   ['agreement.field.dataSource', ({dataSource}) => dataSource ?? ''],
   ['agreement.field.evidence', ({evidence}) => evidence ?? ''],
 ]

@@ -2,12 +2,12 @@
 // archived text is the text that the signers read.
 import {type Ability, can} from '#core'
 import {forbidden} from '#lib'
-import {type DocumentBlock, type RequireAuthor, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock, type RequireAuthor} from '#services/documents'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
-import {agreementMatter, agreementPath, agreementSubject, formatAgreementParty} from './agreement.ts'
+import {agreementDocumentType, agreementPath, agreementSubject, formatAgreementParty} from './agreement.ts'
 
 const defaultClauses = `
   1. คำรับรองระหว่าง {ผู้รับคำรับรอง} ผู้รับคำรับรอง และ {ผู้ทำคำรับรอง} ผู้ทำคำรับรอง
@@ -21,9 +21,9 @@ const defaultClauses = `
 /**
  * Builds the clauses of an agreement. `indicators` is empty for the printed agreement, which lists them in its annex.
  */
-export const agreementBody = (row: AgreementTable, indicators: DocumentBlock[]) =>
-  shippedBody({
-    kind: row.officialId === null ? agreementMatter : 'personal-agreement',
+export const buildAgreementClauses = (row: AgreementTable, indicators: DocumentBlock[]) =>
+  buildBodyFromStandardWording({
+    kind: row.officialId === null ? agreementDocumentType : 'personal-agreement',
     unitId: row.unitId,
     shipped: defaultClauses,
     required: {

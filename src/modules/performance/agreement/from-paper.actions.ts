@@ -3,16 +3,16 @@
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {
-  correctEarlierApproval,
+  correctPriorPaperApproval,
   submitForApproval,
   type TextCorrection,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   listPaperEntries,
   markFromPaper,
-  type PaperAct,
+  type OnPaperHandler,
   type ScannedPaper,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -23,7 +23,7 @@ import {deleteAgreementReport, listAgreementReports} from '../report/report.stor
 import {syncReportsWithPeriods} from '../report/report-periods.actions.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementMatter, agreementPath, agreementSubject, hasExternalReceiver} from './agreement.ts'
+import {agreementDocumentType, agreementPath, agreementSubject, hasExternalReceiver} from './agreement.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition} from './change.ts'
 import {chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
@@ -88,18 +88,22 @@ export async function recordSignedAgreement(
   await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
   const route = await chooseAgreementSigningRoute(deps, tx.db, row)
   const earlier = hasExternalReceiver(row) ? maker : {...input, firstSide: maker}
-  await submitForApproval(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
+  await submitForApproval(tx, deps, {matter: agreementDocumentType, subjectId: id, route, note: null, earlier})
   if (!hasExternalReceiver(row)) return
   const {version} = await agreements.locked(tx, id, null)
   await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
-export const canManageAgreementPaperRecord: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
+export const canManageAgreementPaperRecord: NonNullable<OnPaperHandler['mayKeep']> = async (
+  db,
+  ability,
+  {subjectId},
+) => {
   const row = await agreementById(db, subjectId)
   return row !== undefined && can(ability, 'propose', 'Agreement', row)
 }
 
-export const agreementOnPaperHandler: PaperAct = {
+export const agreementOnPaperHandler: OnPaperHandler = {
   label: 'agreement.fromPaper.act',
   subject: agreementSubject,
   power: loadReceiverSigningPolicy,
@@ -119,13 +123,13 @@ export const agreementOnPaperHandler: PaperAct = {
     const receiverName = row.receiverName === entry.signer ? (facts.signer ?? row.receiverName) : row.receiverName
     await agreements.change(tx, row, {makerSignedOn, receiverSignedOn: doneOn, signedOn: doneOn, receiverName})
     const last = hasExternalReceiver(row) ? {doneOn: makerSignedOn, signer: null} : facts
-    await correctEarlierApproval(tx, deps, {...entry, decisionId: row.decisionId}, last)
+    await correctPriorPaperApproval(tx, deps, {...entry, decisionId: row.decisionId}, last)
     await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: changedOn[0] ?? doneOn})
   },
   async withdraw(tx, entry, reason) {
     const row = await agreements.locked(tx, entry.subjectId, null)
     if (await isUsed(tx.db, row.id)) throw conflict('agreement.fromPaper.inUse')
-    await withdrawEarlierApproval(tx, {...entry, decisionId: row.decisionId}, reason)
+    await withdrawPriorPaperApproval(tx, {...entry, decisionId: row.decisionId}, reason)
     await withdrawSignatures(tx, entry)
     // Delete only empty reports. Report text and results are kept for when the agreement is recorded again.
     for (const {id, achievements} of await listAgreementReports(tx.db, row.id))

@@ -12,16 +12,16 @@ import {
   type UnitDirectory,
 } from '#modules/personnel'
 import {
+  buildSignatureBlockLines,
   formatOfficePosition,
   listEligibleSigners,
   loadOfficeNames,
   type RouteTemplate,
-  signatureLines,
 } from '#services/approvals'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
-import {type AgreementKey, agreementMatter} from './agreement.ts'
+import {type AgreementKey, agreementDocumentType} from './agreement.ts'
 
 const headRoles = ['unit-head', 'head-of-office'] as const
 
@@ -41,11 +41,11 @@ export type AgreementParty = (typeof parties)[number]
  * Returns the date used to look up which officials are named as an agreement's parties: the first day of the fiscal
  * year if that is in the future, and otherwise today.
  */
-export const getPartyNamingDate = (year: number, today: Day): Day =>
+export const getAgreementPartyLookupDate = (year: number, today: Day): Day =>
   fiscalYearStart(year) > today ? fiscalYearStart(year) : today
 
 const listSignatories = (deps: Deps, db: Reader, unitId: string, office: Office, day: Day) =>
-  listEligibleSigners(deps, db, {office, unitId, matter: agreementMatter, amount: null, proposedBy: null}, day)
+  listEligibleSigners(deps, db, {office, unitId, matter: agreementDocumentType, amount: null, proposedBy: null}, day)
 
 /**
  * Returns the roles that can sign for a party. The list is empty for an official who makes their own agreement, and for
@@ -88,7 +88,7 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
       .map(({name, capacity, mandate}) => ({
         name,
         capacity,
-        post: signatureLines(name, office, mandate, names).slice(1).join(' '),
+        post: buildSignatureBlockLines(name, office, mandate, names).slice(1).join(' '),
         officePost: formatOfficePosition(office, names),
       }))
   }
@@ -123,7 +123,7 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
       const hasOwnHead = (await holdersOn(side, party, [today], ['unit-head'])).length > 0
       offices = hasOwnHead ? ['unit-head'] : listUnitHeadRoles(units, side.unitId)
     }
-    const able = await holdersOn(side, party, [getPartyNamingDate(side.fiscalYear, today)], offices)
+    const able = await holdersOn(side, party, [getAgreementPartyLookupDate(side.fiscalYear, today)], offices)
     const holder =
       able.find(({capacity}) => capacity === 'holder') ?? able.find(({capacity}) => capacity !== 'delegated')
     return (
@@ -148,7 +148,7 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
    * the governor or signs by delegation.
    */
   async function hasFalsePost(row: AgreementTable, party: AgreementParty): Promise<boolean> {
-    const named = await namedHolder(row, party, [getPartyNamingDate(row.fiscalYear, today)])
+    const named = await namedHolder(row, party, [getAgreementPartyLookupDate(row.fiscalYear, today)])
     return named !== undefined && named.capacity !== 'holder' && named.officePost === row[`${party}Post`]
   }
 

@@ -3,7 +3,7 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {listOfficialIdsAndNames} from '#modules/personnel'
-import {buildOfficeAuthority, createApprovalAuthority} from '#services/approvals'
+import {buildSigningPolicyForOffices, createApprovalSigningPolicyLoader} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   buildRecordingContext,
@@ -11,7 +11,7 @@ import {
   identifySigner,
   listPaperEntries,
   noteSignature,
-  type PaperActTarget,
+  type PaperEntryTarget,
   type PersonIdentity,
   type RecordingContext,
   type SigningPolicy,
@@ -23,7 +23,7 @@ import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementSubject, hasExternalReceiver, agreementMatter as matter} from './agreement.ts'
+import {agreementDocumentType, agreementSubject, hasExternalReceiver} from './agreement.ts'
 import {agreementChanges, listAgreementChanges} from './change.store.ts'
 
 const offices = {outside: [], governor: ['governor'], head: ['unit-head', 'head-of-office']} as const
@@ -41,14 +41,17 @@ async function loadAgreementWithMakers({db}: RecordingContext, id: string) {
  * with the ministry the result is empty, because the only signature collected in Mukda is that of the party making the
  * agreement.
  */
-export async function loadAgreementInterests(typing: RecordingContext, id: string): Promise<DocumentInterests> {
+export async function loadAgreementConflictsOfInterest(
+  typing: RecordingContext,
+  id: string,
+): Promise<DocumentInterests> {
   const row = await loadAgreementWithMakers(typing, id)
   return hasExternalReceiver(row) ? {} : {concerned: row.makers}
 }
 
 export async function loadReceiverSigningPolicy(
   typing: RecordingContext,
-  {subjectId}: PaperActTarget,
+  {subjectId}: PaperEntryTarget,
 ): Promise<SigningPolicy> {
   const {framework, fiscalYear, unitId, makers} = await loadAgreementWithMakers(typing, subjectId)
   const {side} = getFrameworkVersion(framework, fiscalYear).receiver
@@ -56,8 +59,8 @@ export async function loadReceiverSigningPolicy(
   // own personal agreement is countersigned by the governor.
   const able = side === 'head' ? [...offices.head, ...offices.governor] : offices[side]
   return {
-    ...(await createApprovalAuthority(matter)(typing, {subjectId, unitId})),
-    ...buildOfficeAuthority(typing, {offices: able, unitId, matter}),
+    ...(await createApprovalSigningPolicyLoader(agreementDocumentType)(typing, {subjectId, unitId})),
+    ...buildSigningPolicyForOffices(typing, {offices: able, unitId, matter: agreementDocumentType}),
     concerned: makers,
     isOutside: side === 'outside',
   }
@@ -66,12 +69,16 @@ export async function loadReceiverSigningPolicy(
 /** Returns who may sign on paper as an agreement's responsible party. The same person signs its reports. */
 export async function loadMakerSigningPolicy(
   typing: RecordingContext,
-  {subjectId}: PaperActTarget,
+  {subjectId}: PaperEntryTarget,
 ): Promise<SigningPolicy> {
   const {level, unitId, officialId, makers} = await loadAgreementWithMakers(typing, subjectId)
   const power = officialId
     ? {holders: async () => makers.map((each) => ({...each, id: officialId}))}
-    : buildOfficeAuthority(typing, {offices: offices[level === 'province' ? 'governor' : 'head'], unitId, matter})
+    : buildSigningPolicyForOffices(typing, {
+        offices: offices[level === 'province' ? 'governor' : 'head'],
+        unitId,
+        matter: agreementDocumentType,
+      })
   return {...power, allowsTypist: true}
 }
 
@@ -162,7 +169,7 @@ export const agreementSignatureCorrection = agreements.correction({
  * Corrects the date and signer of the external party's signature on a change. The printed agreement shows those of the
  * latest change, and is then archived again.
  */
-export const changeSignatureCorrection = agreementChanges.correction({
+export const agreementChangeSignatureCorrection = agreementChanges.correction({
   parent: (tx, id) => agreements.lockForUpdate(tx, id, 'propose', null),
   async apply(tx, change, input: Signature, {deps, parent: row}) {
     await requireOutsideSignature(tx.db, row, change)

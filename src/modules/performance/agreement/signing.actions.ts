@@ -20,7 +20,7 @@ import {deleteAgreementReport, listAgreementReports} from '../report/report.stor
 import {syncReportsWithPeriods} from '../report/report-periods.actions.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
-import {agreementMatter, agreementSubject} from './agreement.ts'
+import {agreementDocumentType, agreementSubject} from './agreement.ts'
 import {agreementChanges, findOpenAgreementChange, listAgreementChanges} from './change.store.ts'
 import {
   type AgreementEdition,
@@ -64,7 +64,7 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   else await agreements.change(tx, row, {...sent, ...parties}, 'proposed')
   const route = await chooseAgreementSigningRoute(deps, tx.db, row)
   return submitForApproval(tx, deps, {
-    matter: agreementMatter,
+    matter: agreementDocumentType,
     subjectId: id,
     route,
     note: input.note,

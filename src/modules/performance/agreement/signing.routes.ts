@@ -10,14 +10,14 @@ import {
   requestDocumentName,
   withTextCorrection,
 } from '#services/approvals'
-import {draftCallout} from '#services/documents'
+import {buildDraftLinksNotice} from '#services/documents'
 import {storeFile} from '#services/files'
-import {offerSigners} from '#services/from-paper'
+import {createSignerSuggestions} from '#services/from-paper'
 import type {Day} from '#thai'
 import {type Ctx, correctionForm, correctionReason, field, formGroup, loadEntry, type Routes} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
-import {describeDeviation} from '../cascade/negotiation.ts'
+import {describeCascadeDeviation} from '../cascade/negotiation.ts'
 import {translateFormTexts} from '../forms.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
@@ -25,8 +25,8 @@ import {cancelAgreement} from './agreement.actions.ts'
 import {agreementTermsFields} from './agreement.fields.ts'
 import type {AgreementWithUnitName} from './agreement.store.ts'
 import {
-  agreementChangePaperAct,
-  agreementMatter,
+  agreementChangeOnPaperKey,
+  agreementDocumentType,
   agreementPath,
   agreementSubject,
   parseAgreementPeriods,
@@ -38,7 +38,11 @@ import {recordAgreementChangeFromPaper} from './change-from-paper.actions.ts'
 import {mayRewordAgreement} from './clauses.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
 import {loadAgreementForAction, loadAgreementWithDraft} from './load-agreement.routes.ts'
-import {agreementSignatureCorrection, changeSignatureCorrection, requireOutsideSignature} from './signer.actions.ts'
+import {
+  agreementChangeSignatureCorrection,
+  agreementSignatureCorrection,
+  requireOutsideSignature,
+} from './signer.actions.ts'
 import {proposeAgreement, recordCheckedOutsideSignature} from './signing.actions.ts'
 
 const agreementRoutePattern = agreementPath(':id')
@@ -52,7 +56,7 @@ const makerSignedOn = field.actDay({
 
 const validateSigningOrder = (days: {doneOn?: Day | undefined; makerSignedOn?: Day | null | undefined}) =>
   days.doneOn && days.makerSignedOn && days.makerSignedOn > days.doneOn
-    ? [problemAt('makerSignedOn', 'agreement.fromPaper.makerLater')]
+    ? [buildFieldError('makerSignedOn', 'agreement.fromPaper.makerLater')]
     : []
 
 export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
@@ -92,7 +96,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     path: `${agreementRoutePattern}/proposal`,
     load: proposable,
     fields: {
-      signedOn: field.omissible(field.actDay({help: 'agreement.field.signedOnHelp'})),
+      signedOn: field.asRemovableField(field.actDay({help: 'agreement.field.signedOnHelp'})),
       scan,
       proposedOn: proposedOnField,
       note: field.textarea(2000, {optional: true, help: 'agreement.field.noteHelp'}),
@@ -124,7 +128,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...paperApprovalFields, makerSignedOn},
     async widgets(row, t, ctx) {
-      const {signer} = await offerSigners(deps, 'agreement-signed')(row, t, ctx)
+      const {signer} = await createSignerSuggestions(deps, 'agreement-signed')(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
     },
     values: (row) => (row.receiverName ? {signer: row.receiverName} : {}),
@@ -142,7 +146,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       ...paperApprovalFields,
-      makerName: field.omissible(
+      makerName: field.asRemovableField(
         field.text(255, {
           label: 'agreement.changeFromPaper.makerName',
           help: 'agreement.changeFromPaper.makerNameHelp',
@@ -152,7 +156,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     },
     adapt: ({officialId}) => (officialId === null ? {} : {makerName: null}),
     async widgets(row, t, ctx) {
-      const {signer} = await offerSigners(deps, agreementChangePaperAct)(row, t, ctx)
+      const {signer} = await createSignerSuggestions(deps, agreementChangeOnPaperKey)(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
     },
     values: ({makerName}) => ({makerName}),
@@ -185,7 +189,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
   form('outsideCorrection', {
     path: `${agreementRoutePattern}/changes/:change/signature/correction`,
     load: loadChange,
-    ...correctionForm(deps, changeSignatureCorrection),
+    ...correctionForm(deps, agreementChangeSignatureCorrection),
     requireOpen: (row) => requireOutsideSignature(deps.db, row, row.entry),
     fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},
     values: async ({id, entry}) => ({
@@ -218,9 +222,9 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
 
 /** Builds the callout that links to the wording editor of a draft agreement or draft change. */
 async function wordingCallout({db}: Deps, {id, state}: AgreementWithUnitName, t: Translate) {
-  const name = requestDocumentName(agreementMatter)
-  if (state === 'draft') return draftCallout(t, name, id, `${agreementPath(id)}/print`)
-  return (await findOpenAgreementChange(db, id))?.state === 'draft' ? draftCallout(t, name, id) : null
+  const name = requestDocumentName(agreementDocumentType)
+  if (state === 'draft') return buildDraftLinksNotice(t, name, id, `${agreementPath(id)}/print`)
+  return (await findOpenAgreementChange(db, id))?.state === 'draft' ? buildDraftLinksNotice(t, name, id) : null
 }
 
 /**
@@ -231,9 +235,12 @@ async function withDeviations(
   {db}: Deps,
   {id}: AgreementWithUnitName,
   t: Translate,
-  links: ReturnType<typeof draftCallout> | null,
+  links: ReturnType<typeof buildDraftLinksNotice> | null,
 ) {
-  const lines = (await loadCascadeDeviations(db, id, t)).map((each) => ({text: describeDeviation(each, t), href: null}))
+  const lines = (await loadCascadeDeviations(db, id, t)).map((each) => ({
+    text: describeCascadeDeviation(each, t),
+    href: null,
+  }))
   if (lines.length === 0) return links
   return {
     tone: 'attention',

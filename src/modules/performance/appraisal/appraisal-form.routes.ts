@@ -14,14 +14,14 @@ import {
   withdrawalButton,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {
   acknowledgeAppraisal,
-  developmentWithdrawal,
+  addAppraisalDevelopmentNeed,
+  developmentNeedWithdrawal,
   fileAppraisalGrievance,
   grievanceOutcomeWithdrawal,
   grievanceWithdrawal,
-  planDevelopment,
   recordAcknowledgementOnPaper,
   recordGrievanceOutcome,
   recordReviewOnPaper,
@@ -44,7 +44,7 @@ import {
   appraisalSubject,
   grievanceSubject,
   listReversibleAppraisalSteps,
-  reversibleSteps,
+  reversibleAppraisalSteps,
 } from './appraisal.ts'
 import {appraisalForms} from './records.store.ts'
 import {formatAppraisalScore} from './share-card.page.ts'
@@ -105,7 +105,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     values: () => ({signed: 'yes', on: deps.clock.today()}),
     version: (row) => row.version,
     check: ({signed, witness}) =>
-      signed === false && witness === null ? [problemAt('witness', 'appraisal.problem.witness')] : [],
+      signed === false && witness === null ? [buildFieldError('witness', 'appraisal.problem.witness')] : [],
     run: (tx, {id}, input, {version}) => recordAcknowledgementOnPaper(tx, id, {...input, version}),
     flash: 'appraisal.said.toldOnPaper',
   })
@@ -114,12 +114,12 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     postTo: `${appraisalRoutePattern}/development`,
     ...requirePermissionOptions('develop'),
     fields: developmentFields,
-    run: (tx, {id}, input) => planDevelopment(tx, id, input),
+    run: (tx, {id}, input) => addAppraisalDevelopmentNeed(tx, id, input),
     flash: 'appraisal.said.planned',
   })
   form('dropDevelopment', {
     postTo: `${appraisalRoutePattern}/development/:entry/removal`,
-    ...withdrawalButton(deps, developmentWithdrawal, 'entry'),
+    ...withdrawalButton(deps, developmentNeedWithdrawal, 'entry'),
     flash: 'appraisal.said.dropped',
   })
   form('grieve', {
@@ -161,7 +161,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
       if (listReversibleAppraisalSteps(row).length === 0) throw conflict('appraisal.problem.nothingToTakeBack')
     },
     fields: {
-      step: field.radios(reversibleSteps, 'appraisal.correction.step', {label: 'appraisal.correction.which'}),
+      step: field.radios(reversibleAppraisalSteps, 'appraisal.correction.step', {label: 'appraisal.correction.which'}),
       reason: correctionReason,
     },
     widgets: (row, t) => ({

@@ -7,7 +7,7 @@ const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told
 const afterForwarding = afterScoring.slice(1)
 const underReview: AppraisalState[] = ['scored', 'forwarded']
 const unreleasedStates: AppraisalState[] = ['under-way', 'scored', 'forwarded', 'reviewed']
-export const releasedStates: AppraisalState[] = ['told', 'acknowledged']
+export const resultReleasedAppraisalStates: AppraisalState[] = ['told', 'acknowledged']
 
 /**
  * Grants the permissions of an official's superiors. `as` returns the condition under which the user is an appraisal's
@@ -72,11 +72,11 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   forbid(['review', 'transcribe', 'witness', 'edit'], 'Appraisal', own)
   forbid('edit', 'AppraisalGrievance', own)
   forbid('read', 'AppraisalResult', {...own, state: {$in: unreleasedStates}})
-  allow('read', 'AppraisalResult', {...own, state: {$in: releasedStates}})
+  allow('read', 'AppraisalResult', {...own, state: {$in: resultReleasedAppraisalStates}})
   allow('read', 'Appraisal', own)
   allow(['read', 'self-assess'], 'AppraisalShare', own)
   allow('develop', 'Appraisal', {...own, state: {$in: unreleasedStates}})
   allow('acknowledge', 'Appraisal', {...own, state: 'told'})
-  allow('grieve', 'Appraisal', {...own, state: {$in: releasedStates}})
+  allow('grieve', 'Appraisal', {...own, state: {$in: resultReleasedAppraisalStates}})
   allow(['read', 'withdraw'], 'AppraisalGrievance', own)
 }

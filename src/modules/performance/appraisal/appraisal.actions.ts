@@ -4,7 +4,7 @@
 import {type Action, type Deps, hasChangedFields, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
 import {isOwnFile, recordSuperiorSignature} from '#modules/personnel'
-import {countObjectedAppraisals, hasUndecidedListObjection} from '../calibration/screening/index.ts'
+import {countObjectedAppraisals, hasUndecidedScoreListObjection} from '../calibration/screening/index.ts'
 import {lockEditableAppraisalRound} from '../round/round.actions.ts'
 import {appraisalRounds, roundById} from '../round/round.store.ts'
 import type {
@@ -21,11 +21,11 @@ import {
   listAppraisalShares,
   markReviewedResultsReleased,
 } from './appraisal.store.ts'
-import {appraisalSubject, listReversibleAppraisalSteps, type ReversibleStep} from './appraisal.ts'
+import {appraisalSubject, listReversibleAppraisalSteps, type ReversibleAppraisalStep} from './appraisal.ts'
 import {addResultsToPersonnelFiles, removeResultFromPersonnelFile} from './file-results.actions.ts'
 import {loadHierarchyWithSuccessors} from './hierarchy.store.ts'
 import {
-  appraisalDevelopments,
+  appraisalDevelopmentNeeds,
   appraisalForms,
   appraisalGrievances,
   appraisalResultEntity,
@@ -112,7 +112,7 @@ async function saveReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onP
  */
 export async function releaseAppraisalResults(tx: Tx, roundId: string): Promise<number> {
   const round = await lockEditableAppraisalRound(tx, roundId, 'open', 'told')
-  if (await hasUndecidedListObjection(tx.db, roundId)) throw conflict('calibration.problem.listOpen')
+  if (await hasUndecidedScoreListObjection(tx.db, roundId)) throw conflict('calibration.problem.listOpen')
   const count = await markReviewedResultsReleased(tx.db, roundId, tx.today)
   if (count === 0) {
     const objected = await countObjectedAppraisals(tx.db, roundId)
@@ -153,15 +153,16 @@ export async function recordAcknowledgementOnPaper(
  * Adds a development need to an appraisal. Both the official and the appraiser may do so.
  * @throws Refusal forbidden once the result has been released.
  */
-export async function planDevelopment(tx: Tx, id: string, input: AppraisalDevelopmentInput): Promise<void> {
+export async function addAppraisalDevelopmentNeed(tx: Tx, id: string, input: AppraisalDevelopmentInput): Promise<void> {
   const {unitId} = await lockAppraisal(tx, id, 'develop', null)
-  await appraisalDevelopments.add(tx, {appraisalId: id, ...input}, 'development-planned', {unitId})
+  await appraisalDevelopmentNeeds.add(tx, {appraisalId: id, ...input}, 'development-planned', {unitId})
 }
 
-export const developmentWithdrawal = appraisalDevelopments.withdrawal({
+export const developmentNeedWithdrawal = appraisalDevelopmentNeeds.withdrawal({
   parent: (tx, id) => lockAppraisal(tx, id, 'develop', null),
   version: 'none',
-  apply: (tx, entry, _, {parent: {unitId}}) => appraisalDevelopments.remove(tx, entry, 'development-dropped', {unitId}),
+  apply: (tx, entry, _, {parent: {unitId}}) =>
+    appraisalDevelopmentNeeds.remove(tx, entry, 'development-dropped', {unitId}),
 })
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
@@ -201,7 +202,7 @@ const unacknowledged = {acknowledgedOn: null, refusalWitness: null, refusalReaso
 export async function revertAppraisalStep(
   tx: Tx,
   {id, roundId}: {id: string; roundId: string},
-  {step, reason, version}: ReasonOnlyInput & {step: ReversibleStep; version: number},
+  {step, reason, version}: ReasonOnlyInput & {step: ReversibleAppraisalStep; version: number},
 ): Promise<void> {
   const round = await appraisalRounds.locked(tx, roundId, null)
   const form = await appraisalForms.lockForUpdate(tx, id, 'edit', version)

@@ -1,6 +1,6 @@
 // The form fields for reviewing and acknowledging an appraisal, planning development and recording a grievance.
 import {field, type Input, type VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {requiredYesNoField} from '../forms.ts'
 
 export const appraisalReviewFields = {
@@ -11,7 +11,7 @@ export type AppraisalReviewInput = VersionedInput<typeof appraisalReviewFields>
 
 /** Validates that a reviewer who disagrees gives a reason. */
 export const validateAppraisalReview = ({agrees, reason}: Partial<AppraisalReviewInput>) =>
-  agrees === false && reason === null ? [problemAt('reason', 'appraisal.problem.reason')] : []
+  agrees === false && reason === null ? [buildFieldError('reason', 'appraisal.problem.reason')] : []
 
 export const reviewOnPaperFields = {...appraisalReviewFields, on: field.actDay({label: 'appraisal.field.signedOn'})}
 export type ReviewOnPaper = VersionedInput<typeof reviewOnPaperFields>

@@ -1,10 +1,10 @@
 import {type Action, can} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {bangkokDay, formatDay, fullName} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
 import {appraisalSteps, getAppraisalStepDueDate, getPendingAppraisalStep} from '../calibration/step.ts'
 import {formatWeight} from '../decimal.ts'
-import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
+import {appraisalsPath, formatAppraisalRoundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {
   appraisalFormPath,
@@ -18,8 +18,8 @@ import {
 import {
   buildAppraisalShareCard,
   formatAppraisalScore,
+  formatSuperiorName,
   type OfficialAndUnitNames,
-  superiorName,
 } from './share-card.page.ts'
 import type {
   AppraisalDevelopmentTable,
@@ -81,7 +81,7 @@ export type AppraisalPageData = AppraisalContent & {history: RecordTimeline}
 
 export const buildAppraisalCrumbs = (form: AppraisalRow, reader: Pick<PageReader, 't'>) => [
   {label: reader.t('appraisalRound.many'), href: appraisalsPath},
-  {label: roundName({...form, number: form.roundNumber}, reader), href: roundPath(form.roundId)},
+  {label: formatAppraisalRoundName({...form, number: form.roundNumber}, reader), href: roundPath(form.roundId)},
 ]
 
 /** Builds the model of an appraisal's page, `/appraisals/:id`. The result is included only if the user may see it. */
@@ -171,7 +171,7 @@ export function appraisalPage(read: AppraisalPageData, reader: PageReader) {
           : null,
     })),
     facts: buildAppraisalFacts(read, reader),
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -185,7 +185,7 @@ export function getAppraisalReviewerName(
   reader: Pick<PageReader, 't'>,
 ): string {
   if (onPaper === 0) return recordedByName
-  return superiorName(form[`${step}Id`], form[`${step}Office`], names, reader) ?? recordedByName
+  return formatSuperiorName(form[`${step}Id`], form[`${step}Office`], names, reader) ?? recordedByName
 }
 
 const buildResultTiles = (form: AppraisalRow, {t}: PageReader) => ({
@@ -222,9 +222,9 @@ function buildAppraisalFacts({form, names}: AppraisalPageData, reader: PageReade
   const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
   const facts = [
     fact(t('appraisal.field.period'), t('appraisal.period', {from: form.startsOn, to: form.endsOn})),
-    fact(t('appraisal.field.assessor'), superiorName(assessorId, assessorOffice, names, reader)),
-    fact(t('appraisal.field.reviewer'), superiorName(reviewerId, reviewerOffice, names, reader)),
-    fact(t('appraisal.field.upper'), superiorName(upperId, upperOffice, names, reader)),
+    fact(t('appraisal.field.assessor'), formatSuperiorName(assessorId, assessorOffice, names, reader)),
+    fact(t('appraisal.field.reviewer'), formatSuperiorName(reviewerId, reviewerOffice, names, reader)),
+    fact(t('appraisal.field.upper'), formatSuperiorName(upperId, upperOffice, names, reader)),
     fact(t('appraisal.field.weights'), `${formatWeight(form.resultsWeight)} : ${formatWeight(form.behaviourWeight)}`, {
       note: form.onProbation === 1 ? t('appraisal.onProbation') : null,
     }),

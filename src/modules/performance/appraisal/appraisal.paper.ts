@@ -8,7 +8,7 @@ import {formatAppraisalPeriod} from '../round/round.paper.ts'
 import {getRoundScheme} from '../round/round.ts'
 import {type AppraisalContent, getAppraisalReviewerName} from './appraisal.page.ts'
 import {appraisalFormPath, appraisalResultSubject} from './appraisal.ts'
-import {formatAppraisalScore, superiorName} from './share-card.page.ts'
+import {formatAppraisalScore, formatSuperiorName} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 const thai = {t: translator('th')}
@@ -27,7 +27,7 @@ export function appraisalDocument(
   const name = fullName(form)
   const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
   const signer = (id: string | null, office: Office | null) =>
-    (id === null && office === 'governor' && governor) || superiorName(id, office, names, thai)
+    (id === null && office === 'governor' && governor) || formatSuperiorName(id, office, names, thai)
   const signers = [
     {name, post: 'ผู้รับการประเมิน'},
     {name: signer(assessorId, assessorOffice), post: 'ผู้ประเมิน'},

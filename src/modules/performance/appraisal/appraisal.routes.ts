@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, pluckIds} from '#lib'
-import {formerNameParts, formerOfficialNames, formerUnitNames} from '#modules/personnel'
+import {loadFormerNameParts, loadFormerOfficialNames, loadFormerUnitNames} from '#modules/personnel'
 import {findOfficeHolderOn} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
@@ -108,12 +108,12 @@ async function loadAppraisalContent(ctx: Ctx, deps: Deps): Promise<AppraisalCont
  * which it was signed.
  */
 async function withNamesOn({db}: Deps, {form, names, ...rest}: AppraisalContent, day: Day): Promise<AppraisalContent> {
-  const units = await formerUnitNames(db, [form.unitId, ...names.keys()], day)
-  const [own] = (await formerNameParts(db, [form.officialId], day)).values()
+  const units = await loadFormerUnitNames(db, [form.unitId, ...names.keys()], day)
+  const [own] = (await loadFormerNameParts(db, [form.officialId], day)).values()
   return {
     ...rest,
     form: {...form, ...own, unitName: units.get(form.unitId) ?? form.unitName},
-    names: new Map([...names, ...units, ...(await formerOfficialNames(db, [...names.keys()], day))]),
+    names: new Map([...names, ...units, ...(await loadFormerOfficialNames(db, [...names.keys()], day))]),
   }
 }
 

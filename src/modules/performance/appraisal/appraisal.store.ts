@@ -9,7 +9,7 @@ import type {
   AppraisalShareTable,
 } from './tables.ts'
 
-export const appraisalsWithNames = (db: Reader) =>
+export const selectAppraisalsWithNames = (db: Reader) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
@@ -21,16 +21,16 @@ export const appraisalsWithNames = (db: Reader) =>
     .select(['appraisalRound.startsOn', 'appraisalRound.endsOn', 'appraisalRound.agreedBy', 'appraisalRound.scoredBy'])
     .select(['appraisalRound.reviewedBy', 'appraisalRound.acknowledgedBy'])
 
-export type AppraisalRow = Awaited<ReturnType<ReturnType<typeof appraisalsWithNames>['execute']>>[number]
+export type AppraisalRow = Awaited<ReturnType<ReturnType<typeof selectAppraisalsWithNames>['execute']>>[number]
 
 export const findVisibleAppraisal = (db: Reader, ability: Ability, id: string): Promise<AppraisalRow | undefined> =>
-  appraisalsWithNames(db)
+  selectAppraisalsWithNames(db)
     .where('appraisal.id', '=', id)
     .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
     .executeTakeFirst()
 
 export const appraisalById = (db: Reader, id: string): Promise<AppraisalRow | undefined> =>
-  appraisalsWithNames(db).where('appraisal.id', '=', id).executeTakeFirst()
+  selectAppraisalsWithNames(db).where('appraisal.id', '=', id).executeTakeFirst()
 
 export const findVisibleAppraisalShare = (
   db: Reader,

@@ -1,5 +1,5 @@
 import {canSome} from '#core'
-import {type ReadTasks, singleTaskItem, type Task} from '#services/tasks'
+import {includeItemIfSingle, type ReadTasks, type Task} from '#services/tasks'
 import {appraisalReminderTasks} from '../calibration/progress/index.ts'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {countReleasableResults} from './appraisal.store.ts'
@@ -34,7 +34,7 @@ export const appraisalTasks: ReadTasks = async (deps, caller) => {
     hasCalendarEntry: name !== 'tell',
     ...(sole &&
       ownForm &&
-      singleTaskItem(count, {
+      includeItemIfSingle(count, {
         about: {key: 'appraisal.tile.round', values: {number: sole.number, year: sole.fiscalYear}},
         form: `${appraisalSharePath(sole)}/${ownForm}`,
       })),

@@ -65,8 +65,8 @@ export const parseAppraisalVersions = (text: string): {id: string; version: numb
       return idPattern.test(id) ? [{id, version: Number(version)}] : []
     })
 
-export const reversibleSteps = ['acknowledgement', 'reviews', 'scores'] as const
-export type ReversibleStep = (typeof reversibleSteps)[number]
+export const reversibleAppraisalSteps = ['acknowledgement', 'reviews', 'scores'] as const
+export type ReversibleAppraisalStep = (typeof reversibleAppraisalSteps)[number]
 
 /**
  * Lists the steps of an appraisal that HR can revert once the appraiser no longer can. An imported result is withdrawn
@@ -74,7 +74,7 @@ export type ReversibleStep = (typeof reversibleSteps)[number]
  */
 export function listReversibleAppraisalSteps(
   form: Progress & Pick<AppraisalTable, 'reviewerId' | 'reviewerOffice'>,
-): ReversibleStep[] {
+): ReversibleAppraisalStep[] {
   const {state} = form
   if (state === 'under-way' || state === 'scored' || isImportedAppraisal(form)) return []
   const applies = {
@@ -82,5 +82,5 @@ export function listReversibleAppraisalSteps(
     reviews: form.reviewerId !== null || form.reviewerOffice !== null,
     scores: true,
   }
-  return reversibleSteps.filter((step) => applies[step])
+  return reversibleAppraisalSteps.filter((step) => applies[step])
 }

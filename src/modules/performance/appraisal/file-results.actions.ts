@@ -3,7 +3,7 @@
 import {type Tx, translator} from '#core'
 import {recordAppraisalResults, removeAppraisalResult} from '#modules/personnel'
 import {formatDecimal} from '../decimal.ts'
-import {roundName} from '../round/round.ts'
+import {formatAppraisalRoundName} from '../round/round.ts'
 import {listReleasedResults} from './appraisal.store.ts'
 import type {AppraisalRoundTable, AppraisalTable} from './tables.ts'
 
@@ -14,7 +14,7 @@ const thai = translator('th')
  * has changed.
  */
 export async function addResultsToPersonnelFiles(tx: Tx, round: AppraisalRoundTable): Promise<void> {
-  const name = roundName(round, {t: thai})
+  const name = formatAppraisalRoundName(round, {t: thai})
   const forms = await listReleasedResults(tx.db, round.id)
   await recordAppraisalResults(
     tx,
@@ -35,4 +35,9 @@ export const removeResultFromPersonnelFile = (
   round: AppraisalRoundTable,
   {officialId, unitId}: AppraisalTable,
   reason: string,
-) => removeAppraisalResult(tx, {officialId, unitId, endedOn: round.endsOn, round: roundName(round, {t: thai})}, reason)
+) =>
+  removeAppraisalResult(
+    tx,
+    {officialId, unitId, endedOn: round.endsOn, round: formatAppraisalRoundName(round, {t: thai})},
+    reason,
+  )

@@ -2,19 +2,19 @@
 // which salary increases are calculated.
 import {can, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid} from '#lib'
-import {type FiledResultHandlers, isOwnFile} from '#modules/personnel'
-import {problemAt} from '#web/fields'
+import {type AppraisalEntrySyncHandlers, isOwnFile} from '#modules/personnel'
+import {buildFieldError} from '#web/fields'
 import {formatDecimal} from '../decimal.ts'
 import {syncAppraisalRoundState, withdrawImportedScore} from '../paper-scores/paper-scores.actions.ts'
 import {appraisalRounds} from '../round/round.store.ts'
-import {parseRatingBands, roundName} from '../round/round.ts'
+import {formatAppraisalRoundName, parseRatingBands} from '../round/round.ts'
 import {listReleasedAppraisalsEndingOn} from './appraisal.store.ts'
 import {appraisalSubject, isImportedAppraisal} from './appraisal.ts'
 import {appraisalResultEntity} from './records.store.ts'
 import {findGradeForScore} from './score.ts'
 import type {AppraisalTable} from './tables.ts'
 
-type Entry = Parameters<FiledResultHandlers['withdraw']>[1]
+type Entry = Parameters<AppraisalEntrySyncHandlers['withdraw']>[1]
 
 /**
  * Locks the round and the appraisal from which a personnel file entry was created. Returns null for an entry made by
@@ -23,7 +23,7 @@ type Entry = Parameters<FiledResultHandlers['withdraw']>[1]
 async function lockSource(tx: Tx, {officialId, validFrom, details}: Entry) {
   for (const {id, roundId} of await listReleasedAppraisalsEndingOn(tx.db, officialId, validFrom ?? '')) {
     const round = await appraisalRounds.locked(tx, roundId, null)
-    if (roundName(round, {t: translator('th')}) === details.appraisalRound)
+    if (formatAppraisalRoundName(round, {t: translator('th')}) === details.appraisalRound)
       return {round, form: await appraisalResultEntity.locked(tx, id, null)}
   }
   return null
@@ -34,7 +34,7 @@ async function assertCanEditAppraisal(tx: Tx, form: AppraisalTable): Promise<voi
     throw forbidden('paperScores.problem.keeperOnly')
 }
 
-export const filedAppraisalResultHandlers: FiledResultHandlers = {
+export const filedAppraisalResultHandlers: AppraisalEntrySyncHandlers = {
   async correct(tx, entry, input, reason) {
     const source = await lockSource(tx, entry)
     if (!source) return input
@@ -47,10 +47,10 @@ export const filedAppraisalResultHandlers: FiledResultHandlers = {
     const problems = [
       ...(appraisalRound === entry.details.appraisalRound
         ? []
-        : [problemAt('appraisalRound', 'paperScores.problem.ofRound')]),
-      ...(input.validFrom === entry.validFrom ? [] : [problemAt('validFrom', 'paperScores.problem.ofRound')]),
-      ...(score === null ? [problemAt('appraisalScore', 'form.required')] : []),
-      ...(contradicts ? [problemAt('appraisalGrade', 'paperScores.problem.grade', {grade})] : []),
+        : [buildFieldError('appraisalRound', 'paperScores.problem.ofRound')]),
+      ...(input.validFrom === entry.validFrom ? [] : [buildFieldError('validFrom', 'paperScores.problem.ofRound')]),
+      ...(score === null ? [buildFieldError('appraisalScore', 'form.required')] : []),
+      ...(contradicts ? [buildFieldError('appraisalGrade', 'paperScores.problem.grade', {grade})] : []),
     ]
     if (score === null || problems.length > 0) throw invalid(problems)
     if (score !== form.score) {

@@ -5,7 +5,7 @@ import {pluckIds} from '#lib'
 import {loadServicePeriods} from '#modules/personnel'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import {lockEditableAppraisalRound} from '../round/round.actions.ts'
-import {appraisalRounds, listOpenAppraisalRounds, unitsWithOwnRound} from '../round/round.store.ts'
+import {appraisalRounds, listOpenAppraisalRounds, listUnitIdsWithOwnRound} from '../round/round.store.ts'
 import {parseRoundCompetencies, roundPath} from '../round/round.ts'
 import {createAppraisalsJob, isImportedAppraisal} from './appraisal.ts'
 import {
@@ -91,7 +91,7 @@ async function syncRoundWithRegister(
   progress: (done: number) => void = () => {},
 ): Promise<SyncCounts> {
   const hierarchy = await loadHierarchyWithSuccessors(tx.db, round.unitId, round, tx.today)
-  const unitIds = listRoundUnitIds(hierarchy, round.unitId, await unitsWithOwnRound(tx.db, round))
+  const unitIds = listRoundUnitIds(hierarchy, round.unitId, await listUnitIdsWithOwnRound(tx.db, round))
   const legs = await loadServicePeriods(
     tx.db,
     {personnelType: round.staffKind, unitIds, directing: false},

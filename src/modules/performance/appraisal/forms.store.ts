@@ -68,7 +68,7 @@ export const listRoundAppraisalShares = (db: Reader, roundId: string): Promise<A
     .orderBy('appraisalShare.startsOn')
     .execute()
 
-export type OwnedIndicator = {
+export type IndicatorWithOwner = {
   id: string
   officialId: string
   unitId: string
@@ -79,7 +79,10 @@ export type OwnedIndicator = {
 }
 
 /** Loads the indicators of a year's signed agreements, grouped by the ID of the responsible official. */
-export async function loadIndicatorsByOwner(db: Reader, fiscalYear: number): Promise<Map<string, OwnedIndicator[]>> {
+export async function loadIndicatorsByOwner(
+  db: Reader,
+  fiscalYear: number,
+): Promise<Map<string, IndicatorWithOwner[]>> {
   const rows = await db
     .selectFrom('indicator')
     .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
@@ -94,7 +97,7 @@ export async function loadIndicatorsByOwner(db: Reader, fiscalYear: number): Pro
     .orderBy('indicator.number')
     .orderBy('indicator.id')
     .execute()
-  const owned = rows.flatMap(({ownerOfficialId, officialId, ...row}): OwnedIndicator[] => {
+  const owned = rows.flatMap(({ownerOfficialId, officialId, ...row}): IndicatorWithOwner[] => {
     const owner = ownerOfficialId ?? officialId
     return owner === null ? [] : [{...row, officialId: owner}]
   })

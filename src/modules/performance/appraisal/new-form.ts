@@ -2,9 +2,9 @@
 // superiors.
 import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
-import {formatValue} from '../decimal.ts'
+import {formatIndicatorNumber} from '../decimal.ts'
 import {type Competencies, listPositionCompetencies} from '../round/competencies.ts'
-import type {AppraisedOfficial, OwnedIndicator} from './forms.store.ts'
+import type {AppraisedOfficial, IndicatorWithOwner} from './forms.store.ts'
 import {normaliseWeights} from './score.ts'
 import type {AppraisalSegment} from './shares.ts'
 import {
@@ -20,7 +20,7 @@ export type AppraisalCreationContext = {
   round: AppraisalRoundTable
   competencies: Competencies
   house: AppraisalHierarchy
-  indicators: ReadonlyMap<string, OwnedIndicator[]>
+  indicators: ReadonlyMap<string, IndicatorWithOwner[]>
   now: string
   by: string
 }
@@ -60,7 +60,7 @@ const isOnProbation = ({onProbationSince}: AppraisedOfficial, endsOn: Day): bool
  * Builds the columns that an appraisal copies from its round and from the personnel register: position, probation and
  * weights.
  */
-export function buildAppraisalTerms(round: AppraisalRoundTable, person: AppraisedOfficial) {
+export function buildAppraisalPositionAndWeights(round: AppraisalRoundTable, person: AppraisedOfficial) {
   const onProbation = isOnProbation(person, round.endsOn)
   return {
     roundId: round.id,
@@ -83,7 +83,7 @@ export function buildNewAppraisal(
   if (!last) return null
   const form: AppraisalTable = {
     id: newId(),
-    ...buildAppraisalTerms(round, person),
+    ...buildAppraisalPositionAndWeights(round, person),
     unitId: last.unitId,
     ...resolveAppraisalSuperiors(house, person.id, last),
     state: 'under-way',
@@ -184,7 +184,7 @@ function buildItems(
 }
 
 /** The targets of an indicator, the lowest level first, with their unit of measurement. */
-const formatTargets = ({targets, measure}: Pick<OwnedIndicator, 'targets' | 'measure'>): string | null => {
-  const values = readJson<number[]>(targets).map((value) => formatValue(value))
+const formatTargets = ({targets, measure}: Pick<IndicatorWithOwner, 'targets' | 'measure'>): string | null => {
+  const values = readJson<number[]>(targets).map((value) => formatIndicatorNumber(value))
   return values.length > 0 ? `${values.join(' / ')} ${measure}`.trim() : null
 }

@@ -79,7 +79,7 @@ export const appraisalReviews = withEvents('appraisalReview', {
   unlogged: ['agrees', 'onPaper', 'reason'],
 })
 
-export const appraisalDevelopments = withEvents('appraisalDevelopment', {
+export const appraisalDevelopmentNeeds = withEvents('appraisalDevelopment', {
   subject: appraisalSubject,
   of: 'appraisalId',
   event,

@@ -12,7 +12,7 @@ import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
  * Returns a segment's status as used in message keys. The extra status `self-assessed` means that the official has
  * finished the self-assessment.
  */
-export const getShareStatusKey = ({
+export const getAppraisalShareStatusKey = ({
   state,
   selfAssessedAt,
 }: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
@@ -28,7 +28,7 @@ export type OfficialAndUnitNames = ReadonlyMap<string, string>
  * Returns the name of an appraiser or reviewer. If the appraisal names only a position, such as the governor, returns
  * the title of that position.
  */
-export const superiorName = (
+export const formatSuperiorName = (
   id: string | null,
   office: Office | null,
   names: OfficialAndUnitNames,
@@ -59,11 +59,12 @@ export function buildAppraisalShareCard(
     said: t('appraisal.share.said', {
       unit: names.get(share.unitId) ?? '',
       days: share.days,
-      assessor: superiorName(share.assessorId, share.assessorOffice, names, reader) ?? t('appraisal.nobodyAssesses'),
+      assessor:
+        formatSuperiorName(share.assessorId, share.assessorOffice, names, reader) ?? t('appraisal.nobodyAssesses'),
     }),
     badge: {
       tone: isScored ? 'good' : share.state === 'agreeing' ? 'attention' : 'info',
-      label: t(`appraisal.share.state.${getShareStatusKey(share)}`),
+      label: t(`appraisal.share.state.${getAppraisalShareStatusKey(share)}`),
     },
     recorded:
       share.onPaper === 1 && share.scoredByName !== null

@@ -1,10 +1,10 @@
 // The form fields for entering the indicators of an appraisal segment (share) and rating its items.
 import type {Problem} from '#lib'
 import {field, type Input} from '#web'
-import {checkboxFlag, optionalText, problemAt} from '#web/fields'
-import {formatWeight, fullWeight, weightPlaces} from '../decimal.ts'
+import {buildFieldError, checkboxFlag, optionalText} from '#web/fields'
+import {formatWeight, fullWeight, weightDecimalPlaces} from '../decimal.ts'
 import {optionalDecimal} from '../decimal-field.ts'
-import {rowKeys} from '../forms.ts'
+import {buildNumberedRowKeys} from '../forms.ts'
 import {maxAppraisalLevel} from './score.ts'
 import type {AppraisalItemTable} from './tables.ts'
 
@@ -30,17 +30,17 @@ export const buildAppraisalIndicatorRows = (keys: readonly string[]) =>
       target: field.custom({kind: 'text', label: 'appraisal.field.target', max: 2000}, optionalText(2000)),
       weight: field.custom(
         {kind: 'number', label: 'appraisal.field.weightPercent'},
-        optionalDecimal({places: weightPlaces, min: 1, max: fullWeight}),
+        optionalDecimal({places: weightDecimalPlaces, min: 1, max: fullWeight}),
       ),
     }),
   })
 
 /** Returns the row keys of the indicator form: one for each stored or entered indicator, plus a few blank rows. */
 export function listIndicatorRowKeys(stored: number, typed: Readonly<Record<string, unknown>>): string[] {
-  const last = rowKeys(maxIndicators).findLastIndex(
+  const last = buildNumberedRowKeys(maxIndicators).findLastIndex(
     (key, at) => at < stored || typed[`name${key}`] || typed[`target${key}`] || typed[`weight${key}`],
   )
-  return rowKeys(Math.min(maxIndicators, Math.max(minRows, last + 3)))
+  return buildNumberedRowKeys(Math.min(maxIndicators, Math.max(minRows, last + 3)))
 }
 
 /**
@@ -60,22 +60,22 @@ export function validateAppraisalIndicators({
   indicators = [],
 }: Partial<Input<typeof appraisalIndicatorFields>>): Problem[] {
   const used = indicators.filter(({name, target, weight}) => name || target || weight)
-  if (used.length === 0) return [problemAt('name0', 'form.required')]
+  if (used.length === 0) return [buildFieldError('name0', 'form.required')]
   const missing = used.flatMap((row) =>
     (['name', 'weight'] as const)
       .filter((part) => row[part] === null)
-      .map((part) => problemAt(part + row.key, 'form.required')),
+      .map((part) => buildFieldError(part + row.key, 'form.required')),
   )
   const sum = used.reduce((total, {weight}) => total + (weight ?? 0), 0)
   // Skip the sum check if a weight could not be parsed, because that field already has its own error.
   if (missing.length > 0 || used.some(({weight}) => weight === undefined) || sum === fullWeight) return missing
-  return [problemAt(`weight${used.at(-1)?.key}`, 'appraisal.problem.weights', {sum: formatWeight(sum)})]
+  return [buildFieldError(`weight${used.at(-1)?.key}`, 'appraisal.problem.weights', {sum: formatWeight(sum)})]
 }
 
 type Item = Pick<AppraisalItemTable, 'kind' | 'number' | 'name'>
 
-export const levelFieldName = ({kind, number}: Item): string => `${kind}${number}`
-export const levelNoteFieldName = (item: Item): string => `${levelFieldName(item)}Note`
+export const getAppraisalLevelFieldName = ({kind, number}: Item): string => `${kind}${number}`
+export const getAppraisalNoteFieldName = (item: Item): string => `${getAppraisalLevelFieldName(item)}Note`
 
 /** Officials rate themselves in whole levels, which are easy to tap on a phone. */
 const wholeLevels = ['1', '2', '3', '4', '5'].map((value) => ({value, label: value}))
@@ -111,7 +111,7 @@ export const buildAppraisalLevelFields = (items: readonly Item[], assesses: bool
   finished: field.hidden(checkboxFlag()),
 })
 
-export const findLevelInputRow = (
+export const findAppraisalItemInput = (
   input: Partial<Input<ReturnType<typeof buildAppraisalLevelFields>>>,
   {kind, number}: Item,
 ) => input[kind]?.find(({key}) => key === String(number))

@@ -3,7 +3,7 @@ import type {PageReader, ShownForm} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {appraisalShareSubject} from './appraisal.ts'
-import {levelFieldName, levelNoteFieldName} from './share.fields.ts'
+import {getAppraisalLevelFieldName, getAppraisalNoteFieldName} from './share.fields.ts'
 import {formatAppraisalScore} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
@@ -19,11 +19,11 @@ type ReportedLevels = ReadonlyMap<string, {level: number | null; isOutdated: boo
 
 type FormPage = Awaited<ReturnType<ShownForm['page']>>
 
-export const listShareIndicators = ({items}: AppraisalShareData) => items.filter(({kind}) => kind === 'result')
+export const listAppraisalShareIndicators = ({items}: AppraisalShareData) => items.filter(({kind}) => kind === 'result')
 
-export const buildShareIndicatorValues = (record: AppraisalShareData) =>
+export const buildAppraisalIndicatorFormValues = (record: AppraisalShareData) =>
   Object.fromEntries(
-    listShareIndicators(record).flatMap(({name, target, weight}, at) => [
+    listAppraisalShareIndicators(record).flatMap(({name, target, weight}, at) => [
       [`name${at}`, name],
       [`target${at}`, target],
       [`weight${at}`, formatWeight(weight)],
@@ -51,7 +51,7 @@ export const appraisalIndicatorsPage = (
  * Returns the message key prefix of the rating form, which differs for self-assessment, scoring and recording from
  * paper.
  */
-export function getLevelsMessagePrefix(
+export function getRatingFormMessagePrefix(
   {share}: AppraisalShareData,
   assesses: boolean,
   {ability}: Pick<PageReader, 'ability'>,
@@ -78,8 +78,8 @@ export function appraisalLevelsPage(
     expected: item.expected === null ? null : String(item.expected),
     weight: formatWeight(item.weight),
     selfScore: assesses ? formatAppraisalScore(item.selfScore) : null,
-    level: page.form.fields[levelFieldName(item)] ?? null,
-    note: page.form.fields[levelNoteFieldName(item)] ?? null,
+    level: page.form.fields[getAppraisalLevelFieldName(item)] ?? null,
+    note: page.form.fields[getAppraisalNoteFieldName(item)] ?? null,
   })
   const isOver = !assesses || share.endsOn <= today
   return {
@@ -91,7 +91,7 @@ export function appraisalLevelsPage(
       rows: items.filter((item) => item.kind === kind).map(row),
     })),
     comment: page.form.fields.comment ?? null,
-    send: isOver ? {name: 'finished', label: t(`${getLevelsMessagePrefix(record, assesses, reader)}.send`)} : null,
+    send: isOver ? {name: 'finished', label: t(`${getRatingFormMessagePrefix(record, assesses, reader)}.send`)} : null,
     notYet: isOver ? null : t('appraisal.scores.notYet', {day: share.endsOn}),
   }
 }
@@ -104,8 +104,8 @@ export function buildLevelFormValues({items, share}: AppraisalShareData, reporte
   const levels = items.flatMap((item) => {
     const level = assesses ? (item.score ?? reported.get(item.indicatorId ?? '')?.level ?? null) : item.selfScore
     return [
-      [levelFieldName(item), level === null ? '' : formatDecimal(level, 2)],
-      [levelNoteFieldName(item), item.note],
+      [getAppraisalLevelFieldName(item), level === null ? '' : formatDecimal(level, 2)],
+      [getAppraisalNoteFieldName(item), item.note],
     ]
   })
   return {...Object.fromEntries(levels), comment: assesses ? share.comment : share.selfComment}

@@ -2,7 +2,7 @@ import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, getPageReader, type PageReader, pageHead, type Routes, show} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {translateFormTexts} from '../forms.ts'
 import {buildAppraisalCrumbs} from './appraisal.page.ts'
 import {
@@ -30,9 +30,9 @@ import {
   appraisalIndicatorFields,
   buildAppraisalIndicatorRows,
   buildAppraisalLevelFields,
-  findLevelInputRow,
-  levelFieldName,
-  levelNoteFieldName,
+  findAppraisalItemInput,
+  getAppraisalLevelFieldName,
+  getAppraisalNoteFieldName,
   listIndicatorRowKeys,
   validateAppraisalIndicators,
 } from './share.fields.ts'
@@ -40,10 +40,10 @@ import {
   type AppraisalShareData,
   appraisalIndicatorsPage,
   appraisalLevelsPage,
+  buildAppraisalIndicatorFormValues,
   buildLevelFormValues,
-  buildShareIndicatorValues,
-  getLevelsMessagePrefix,
-  listShareIndicators,
+  getRatingFormMessagePrefix,
+  listAppraisalShareIndicators,
 } from './share.page.ts'
 import {buildAppraisalShareCard, type OfficialAndUnitNames} from './share-card.page.ts'
 import {buildNextAppraiseeLink} from './tasks.page.ts'
@@ -91,7 +91,7 @@ const buildLeadValues = ({form, share}: AppraisalShareData) => ({
   to: share.endsOn,
 })
 const listRowKeys = (record: AppraisalShareData, ctx: Ctx) =>
-  listIndicatorRowKeys(listShareIndicators(record).length, ctx.state.body)
+  listIndicatorRowKeys(listAppraisalShareIndicators(record).length, ctx.state.body)
 
 /**
  * Registers the pages of an appraisal segment: its indicators, the official's self-assessment and the appraiser's
@@ -121,7 +121,7 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
     fields: appraisalIndicatorFields,
     adapt: (record, ctx) => ({indicators: buildAppraisalIndicatorRows(listRowKeys(record, ctx))}),
     widgets: () => ({agreed: null}),
-    values: buildShareIndicatorValues,
+    values: buildAppraisalIndicatorFormValues,
     version: ({share}) => share.version,
     page(record, t, ctx) {
       const onPaper = canDoAny(ctx, ['transcribe'], record) && !canDoAny(ctx, ['assess'], record)
@@ -163,12 +163,12 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
       adapt: ({items}) => buildAppraisalLevelFields(items, assesses),
       widgets: ({items}) => ({
         finished: null,
-        ...(!assesses && Object.fromEntries(items.map((item) => [levelNoteFieldName(item), null]))),
+        ...(!assesses && Object.fromEntries(items.map((item) => [getAppraisalNoteFieldName(item), null]))),
       }),
       values: async (record) => buildLevelFormValues(record, await loadReportedLevels(deps.db, record), assesses),
       version: ({share}) => share.version,
       page: (record, t, ctx) =>
-        translateFormTexts(getLevelsMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
+        translateFormTexts(getRatingFormMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
       view: 'performance/appraisal/levels',
       model: async (record, {page}, ctx) =>
         appraisalLevelsPage(
@@ -179,12 +179,12 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
         ),
       check: (input, {items}) =>
         items
-          .filter((item) => input.finished && findLevelInputRow(input, item)?.level === null)
-          .map((item) => problemAt(levelFieldName(item), 'appraisal.problem.level')),
+          .filter((item) => input.finished && findAppraisalItemInput(input, item)?.level === null)
+          .map((item) => buildFieldError(getAppraisalLevelFieldName(item), 'appraisal.problem.level')),
       async run(tx, record, input, {version}) {
         const {comment, finished} = input
         const levels = record.items.map((item) => {
-          const {level = null, note = null} = findLevelInputRow(input, item) ?? {}
+          const {level = null, note = null} = findAppraisalItemInput(input, item) ?? {}
           return {id: item.id, level, note}
         })
         await save(tx, toShareRef(record), {levels, comment, finished, version})

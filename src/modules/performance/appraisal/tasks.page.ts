@@ -1,6 +1,6 @@
 import {fullName} from '#thai'
 import {buildPager, confirmButton, type PageReader, withQuery} from '#web'
-import {appraisalsPath, roundName} from '../round/round.ts'
+import {appraisalsPath, formatAppraisalRoundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {
   appraisalFormPath,
@@ -9,7 +9,7 @@ import {
   appraisalsToReviewPath,
   bulkAppraisalReviewPath,
 } from './appraisal.ts'
-import {formatAppraisalScore, getShareStatusKey} from './share-card.page.ts'
+import {formatAppraisalScore, getAppraisalShareStatusKey} from './share-card.page.ts'
 import {type AppraisalShareRow, type AppraisalTasksQuery, appraisalTaskPageSize} from './tasks.store.ts'
 
 type Row = {
@@ -66,14 +66,14 @@ export function appraisalsToAssessPage(
       href: appraisalSharePath(row),
       name: fullName(row),
       post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
-      round: roundName({...row, number: row.roundNumber, startsOn: row.roundStartsOn}, reader),
+      round: formatAppraisalRoundName({...row, number: row.roundNumber, startsOn: row.roundStartsOn}, reader),
       startsOn: row.startsOn,
       endsOn: row.endsOn,
       badge: {
         tone: row.state === 'scored' ? 'good' : isLate || toScore ? 'attention' : 'info',
         label: isLate
           ? t(`appraisal.share.late.${row.state}`, {day: dueOn})
-          : t(`appraisal.share.${toScore ? 'toScore' : 'state'}.${getShareStatusKey(row)}`, {day: dueOn}),
+          : t(`appraisal.share.${toScore ? 'toScore' : 'state'}.${getAppraisalShareStatusKey(row)}`, {day: dueOn}),
       },
     }
   })
@@ -101,7 +101,7 @@ export function appraisalsToReviewPage(found: readonly AppraisalRow[], after: st
     href: appraisalFormPath(row.id),
     name: fullName(row),
     post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
-    round: roundName({...row, number: row.roundNumber}, reader),
+    round: formatAppraisalRoundName({...row, number: row.roundNumber}, reader),
     startsOn: row.startsOn,
     endsOn: row.endsOn,
     badge: {tone: 'info', label: [formatAppraisalScore(row.score), row.grade].filter(Boolean).join(' ')},

@@ -13,17 +13,17 @@ import {
   visible,
 } from '#core'
 import type {Day} from '#thai'
-import {type AppraisalRow, appraisalsWithNames} from './appraisal.store.ts'
+import {type AppraisalRow, selectAppraisalsWithNames} from './appraisal.store.ts'
 import type {AppraisalShareTable} from './tables.ts'
 
 export const appraisalTaskPageSize = 50
 
 /** Lists an official's appraisals, latest round first. There are only two or three a year. */
-export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> =>
+export const listOfficialAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> =>
   queryOfficialAppraisals(db, {officialId})
 
 const queryOfficialAppraisals = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
-  appraisalsWithNames(db)
+  selectAppraisalsWithNames(db)
     .where('appraisal.officialId', '=', officialId)
     .orderBy('appraisalRound.startsOn', 'desc')
     .orderBy('appraisal.id', 'desc')
@@ -93,7 +93,7 @@ export async function findNextShareToAssess(
 }
 
 export const listAppraisalsToReview = (db: Reader, ability: Ability, after: string | null): Promise<AppraisalRow[]> =>
-  appraisalsWithNames(db)
+  selectAppraisalsWithNames(db)
     .where(visible(ability, 'review', 'Appraisal', 'appraisal'))
     .$if(after !== null, (query) => query.where('appraisal.id', '>', after ?? ''))
     .orderBy('appraisal.id')
@@ -233,7 +233,7 @@ export async function countAppraisalsByStatus(
 
 /** Lists the first 100 appraisals of a round that have a segment without an appraiser. */
 export const listAppraisalsWithoutAssessor = (db: Reader, ability: Ability, roundId: string): Promise<AppraisalRow[]> =>
-  appraisalsWithNames(db)
+  selectAppraisalsWithNames(db)
     .where('appraisal.roundId', '=', roundId)
     .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
     .where('appraisal.id', 'in', (query) =>

@@ -18,7 +18,7 @@ import {resolveAppraisalSuperiors} from '../appraisal/new-form.ts'
 import {appraisalForms, appraisalShares} from '../appraisal/records.store.ts'
 import type {AppraisalShareRef} from '../appraisal/share.actions.ts'
 import {type AppraisalHierarchy, findAssessorCycles, listSuperiorsOnDate} from '../appraisal/superiors.ts'
-import {assessorsOfUnit, loadUnitIdsByOfficial, unitAssessors} from './unit-assessor.store.ts'
+import {listAssessorsOfUnit, loadUnitIdsByOfficial, unitAssessors} from './unit-assessor.store.ts'
 import {unitAssessorSubject} from './unit-assessor.ts'
 
 const assessor = field.text(300, {help: 'unitAssessor.field.assessorHelp'})
@@ -155,7 +155,7 @@ export async function assignUnitAssessor(tx: Tx, input: UnitAssessorInput): Prom
   const {unitId, fromDay, reason} = input
   tx.require('edit', unitAssessorSubject, {unitId})
   const officialId = await resolveServingAssessor(tx.db, unitId, input.assessor, fromDay)
-  const [latest] = await assessorsOfUnit(tx.db, unitId)
+  const [latest] = await listAssessorsOfUnit(tx.db, unitId)
   if (latest && latest.fromDay >= fromDay)
     throw invalidField('fromDay', 'appraisal.problem.afterLatest', {day: latest.fromDay})
   if (latest && (latest.toDay === null || latest.toDay >= fromDay))
@@ -200,7 +200,7 @@ export const unitAssessorWithdrawal = unitAssessors.withdrawal({
   action: 'edit',
   version: 'none',
   async apply(tx, row, {reason}: ReasonOnlyInput) {
-    const earlier = (await assessorsOfUnit(tx.db, row.unitId)).find(({toDay}) => toDay === addDays(row.fromDay, -1))
+    const earlier = (await listAssessorsOfUnit(tx.db, row.unitId)).find(({toDay}) => toDay === addDays(row.fromDay, -1))
     const assessor = (await loadOfficialAndUnitNames(tx.db, [row.officialId], [])).get(row.officialId) ?? ''
     await unitAssessors.remove(tx, row, 'withdrawn', {before: {assessor}, reason})
     if (earlier) await unitAssessors.change(tx, earlier, {toDay: row.toDay}, 'resumed', {reason})

@@ -7,7 +7,7 @@ import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
 import {listAppraisalShares} from '../appraisal/appraisal.store.ts'
 import {appraisalFormPath, appraisalSharePath, appraisalSubject} from '../appraisal/appraisal.ts'
 import {loadRequestedAppraisal} from '../appraisal/appraisal-form.routes.ts'
-import {optionsByName, translateFormTexts} from '../forms.ts'
+import {toNamedSelectOptions, translateFormTexts} from '../forms.ts'
 import {listAppraisableUnits} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
 import {
@@ -68,7 +68,9 @@ export function unitAssessorRoutes(router: Routes, deps: Deps): void {
     postTo: unitAssessorsPath,
     load: requireEditorAbility,
     fields: unitAssessorFields,
-    widgets: async (ability) => ({unitId: {options: optionsByName(await listAppraisableUnits(deps.db, ability))}}),
+    widgets: async (ability) => ({
+      unitId: {options: toNamedSelectOptions(await listAppraisableUnits(deps.db, ability))},
+    }),
     values: () => ({fromDay: deps.clock.today()}),
     run: (tx, _, input) => assignUnitAssessor(tx, input),
     flash: 'unitAssessor.said.named',

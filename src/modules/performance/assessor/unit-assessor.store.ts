@@ -26,7 +26,7 @@ export const listUnitAssessors = (db: Reader, ability: Ability) =>
     .orderBy('unitAssessor.id', 'desc')
     .execute()
 
-export const assessorsOfUnit = (db: Reader, unitId: string): Promise<UnitAssessorTable[]> =>
+export const listAssessorsOfUnit = (db: Reader, unitId: string): Promise<UnitAssessorTable[]> =>
   db.selectFrom('unitAssessor').selectAll().where('unitId', '=', unitId).orderBy('fromDay', 'desc').execute()
 
 /** The unit in which each of these officials works today, by the official's id. */

@@ -2,10 +2,10 @@
 // of rows.
 
 import type {Translate} from '#core'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {roundName, roundSubject} from '../round/round.ts'
+import {formatAppraisalRoundName, roundSubject} from '../round/round.ts'
 
 /**
  * Returns the file name and audit trail event of a round's export. `list` names the exported list in the event. `round`
@@ -15,7 +15,7 @@ export const describeRoundExport = (
   round: AppraisalRoundTable | null,
   {title, list, t, more = {}}: {title: string; list: string; t: Translate; more?: object},
 ): Pick<Sheet, 'name' | 'eventOf'> => ({
-  name: round ? `${title} ${roundName(round, {t})}` : title,
+  name: round ? `${title} ${formatAppraisalRoundName(round, {t})}` : title,
   eventOf: (count) => ({
     type: 'performance.appraisals.exported',
     subject: roundSubject,
@@ -32,7 +32,7 @@ const batchSize = 1000
  * and converts the rows to cells.
  */
 export const createBatchedRowStream = <Row>(fetch: (last: Row | null, limit: number) => Promise<Row[]>) =>
-  async function* cells(cellsOf: (row: Row) => WrittenCell[]): AsyncGenerator<WrittenCell[], undefined> {
+  async function* cells(cellsOf: (row: Row) => ExportCellValue[]): AsyncGenerator<ExportCellValue[], undefined> {
     for (let last: Row | null = null; ; ) {
       const some: Row[] = await fetch(last, batchSize)
       for (const row of some) yield cellsOf(row)

@@ -9,7 +9,7 @@ import {formatWeight, fullWeight} from '../decimal.ts'
 import {type AgreementLevel, agreementLevels} from '../framework/framework.ts'
 import {type AgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {findVisibleIndicator, indicatorEvents} from '../indicator/indicator.store.ts'
-import {weightsTotal} from '../indicator/indicator.ts'
+import {sumIndicatorWeights} from '../indicator/indicator.ts'
 import {parsePeriodTargets, serialisePeriodTargets} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
@@ -72,7 +72,7 @@ const findMatchingIndicator = ({indicators}: AgreementDraft, {id, name}: Indicat
 
 function validateTotalWeight(draft: AgreementDraft, parent: IndicatorTable, weight: number): Problem[] {
   const others = draft.indicators.filter((each) => each !== findMatchingIndicator(draft, parent))
-  const total = weightsTotal(others) + weight
+  const total = sumIndicatorWeights(others) + weight
   if (total <= fullWeight) return []
   const values = {name: draft.agreement.makerPost || draft.agreement.makerName, total: formatWeight(total)}
   return [{field: 'weight', message: {key: 'cascade.problem.overWhole', values}}]

@@ -7,7 +7,7 @@ import {agreementsPath} from '../agreement/agreement.ts'
 import {coveragePath} from '../dashboard/year-context.ts'
 import {formatWeight} from '../decimal.ts'
 import {nonEmptyChoices} from '../forms.ts'
-import {setRollUp} from '../indicator/indicator.actions.ts'
+import {setIndicatorRollUpMethod} from '../indicator/indicator.actions.ts'
 import {weightSchema} from '../indicator/indicator.fields.ts'
 import {findVisibleIndicator} from '../indicator/indicator.store.ts'
 import {measurementFields} from '../indicator/measurement.fields.ts'
@@ -48,7 +48,7 @@ export function cascadeIndicatorRoutes(router: Routes, deps: Deps): void {
     page: ({indicator: {name}, year, below}, t) =>
       below.length > 0 ? {} : {lead: t('cascade.handOn.none', {name, year}), back: `${agreementsPath}?year=${year}`},
     async run(tx, {indicator}, input) {
-      if (input.rollUp) await setRollUp(tx, indicator, input.rollUp)
+      if (input.rollUp) await setIndicatorRollUpMethod(tx, indicator, input.rollUp)
       await cascadeIndicator(tx, indicator.id, input)
       return input.agreements.length
     },

@@ -1,14 +1,14 @@
 import {can, type Deps} from '#core'
 import {orNotFound} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, pageHead, parseQueryParams, type Routes} from '#web'
 import {agreementPath} from '../agreement/agreement.ts'
 import {listRecentAgreementYears} from '../dashboard/year.store.ts'
 import {
   type AgreementYearContext,
-  agreementTabs,
   buildAgreementYearLinks,
+  buildAgreementYearTabs,
   coveragePath,
   loadAgreementYearContext,
 } from '../dashboard/year-context.ts'
@@ -52,7 +52,7 @@ function coveragePage(read: CoveragePageData, reader: AgreementYearContext) {
   const provinces = agreements.filter(({level}) => level === 'province')
   return {
     ...pageHead(t('cascade.title')),
-    ...agreementTabs('coverage', reader),
+    ...buildAgreementYearTabs('coverage', reader),
     years: buildAgreementYearLinks(coveragePath, year, years),
     lead: t(chosen ? 'cascade.lead' : 'dashboard.none', {year, count: covered.length}),
     others:
@@ -144,7 +144,7 @@ const percent = (weight: number) => weight / (fullWeight / 100)
 function coverageSheet(read: CoveragePageData, unitId: string, {t, year, nameOf}: AgreementYearContext): Sheet {
   const chosen = findSelectedAgreement(read)
   const covered = chosen ? calculateCascadeCoverage(chosen.id, read.indicators, read.agreements) : []
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+  async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
     for (const {indicator, carriers} of covered) {
       const own = [indicator.number, indicator.name, percent(indicator.weight)]
       const all = flattenCascade(carriers, 1)

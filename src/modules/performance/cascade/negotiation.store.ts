@@ -3,7 +3,7 @@ import {agreementById} from '../agreement/agreement.store.ts'
 import {findOpenAgreementChange} from '../agreement/change.store.ts'
 import {getEditionAfterChange} from '../agreement/change.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
-import {type CascadeDeviation, listDeviations, type ProposedAgreementTerms} from './negotiation.ts'
+import {type CascadeDeviation, listCascadeDeviations, type ProposedAgreementTerms} from './negotiation.ts'
 
 export const deleteCascadedWeight = (db: Writer, agreementId: string, parentId: string) =>
   db.deleteFrom('askedIndicator').where('agreementId', '=', agreementId).where('parentId', '=', parentId).execute()
@@ -53,5 +53,5 @@ export async function loadCascadeDeviations(db: Reader, id: string, t: Translate
     ...parent,
     askedWeight: weights.find(({parentId}) => parentId === parent.id)?.weight ?? null,
   }))
-  return listDeviations(cascadedIndicators, offer, t)
+  return listCascadeDeviations(cascadedIndicators, offer, t)
 }

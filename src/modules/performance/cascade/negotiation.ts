@@ -5,7 +5,12 @@ import {formatIndicatorTargets} from '../agreement/change.ts'
 import {formatWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
-import {fractionText, fullYearPeriod, getTargetsForPeriod, parseYearlyTargets} from '../indicator/measurement.ts'
+import {
+  describeIndicatorFormula,
+  fullYearPeriod,
+  getTargetsForPeriod,
+  parseYearlyTargets,
+} from '../indicator/measurement.ts'
 import {convertTargetsToScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 
@@ -74,7 +79,7 @@ function compareTerms(
     term('weight', ({weight}) => formatWeight(weight)),
     term('direction', ({direction}) => t(`agreement.direction.${direction}`)),
     term('measure', ({measure}) => measure),
-    term('fraction', (row) => fractionText(row, t)),
+    term('fraction', (row) => describeIndicatorFormula(row, t)),
   ].filter((each) => each.asked.replace(/\s/g, '') !== each.offered.replace(/\s/g, ''))
 }
 
@@ -82,7 +87,7 @@ function compareTerms(
  * Lists every term in which an agreement differs from its cascaded indicators, and every cascaded indicator that it
  * omits.
  */
-export const listDeviations = (
+export const listCascadeDeviations = (
   cascaded: readonly CascadedIndicator[],
   {agreement, indicators}: ProposedAgreementTerms,
   t: Translate,
@@ -95,5 +100,5 @@ export const listDeviations = (
     return [{name: parent.name, term: t('agreement.field.weight'), ...weights, isEasier: false}]
   })
 
-export const describeDeviation = ({isEasier, ...values}: CascadeDeviation, t: Translate): string =>
+export const describeCascadeDeviation = ({isEasier, ...values}: CascadeDeviation, t: Translate): string =>
   [t('cascade.negotiation.line', values), ...(isEasier ? [t('cascade.negotiation.easier')] : [])].join(' · ')

@@ -107,7 +107,7 @@ export const calculateRollUpByMethod = (
  * if it could not be included in the combined figure, or if the value entered for the parent is not the sum, mean or
  * weighted mean of the lower-level results.
  */
-export function findUnreflectedResults(
+export function listResultsMissingFromRollUp(
   indicator: IndicatorTable,
   result: Pick<IndicatorResultTable, 'value' | 'rollUp'>,
   carriers: readonly CascadedResult[],

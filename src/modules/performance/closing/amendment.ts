@@ -1,19 +1,23 @@
 // Builds the text with which an amended year-end score sheet, and its notices to agencies, refer to the previously
 // approved scores.
 import type {Reader} from '#core'
-import {type DocumentBody, markAmendment, toDocumentBlocks} from '#services/approvals'
+import {appendAmendmentNumberToTitle, type DocumentBody, toDocumentBlocks} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
-import {readFrozenNotices} from './closing.store.ts'
+import {listResultNoticeSnapshots} from './closing.store.ts'
 import {type AgencyResultNotice, readClosingNotice} from './closing.ts'
 
 /** An agency's score as it is printed, or null if the agency has no score. */
 type PrintedScore = {agreementId: string; name: string; score: string | null}
-export type ClosingEdition = {approvedOn: Day; scores: PrintedScore[]}
+export type ApprovedYearEndScores = {approvedOn: Day; scores: PrintedScore[]}
 
 /** Reads the scores that were frozen with an approved request. */
-export async function readClosingEdition(db: Reader, decisionId: string, approvedOn: Day): Promise<ClosingEdition> {
-  const scores = (await readFrozenNotices(db, decisionId)).map(({agreementId, score, notice}) => ({
+export async function readApprovedYearEndScores(
+  db: Reader,
+  decisionId: string,
+  approvedOn: Day,
+): Promise<ApprovedYearEndScores> {
+  const scores = (await listResultNoticeSnapshots(db, decisionId)).map(({agreementId, score, notice}) => ({
     agreementId,
     name: readClosingNotice(notice).agency,
     score: formatOptionalScore(score),
@@ -21,13 +25,16 @@ export async function readClosingEdition(db: Reader, decisionId: string, approve
   return {approvedOn, scores}
 }
 
-const editionName = ({approvedOn}: ClosingEdition) => `ฉบับที่อนุมัติเมื่อวันที่ ${formatDay(approvedOn, 'th', 'long')}`
+const editionName = ({approvedOn}: ApprovedYearEndScores) => `ฉบับที่อนุมัติเมื่อวันที่ ${formatDay(approvedOn, 'th', 'long')}`
 
 const findScore = (scores: readonly PrintedScore[], id: string) =>
   scores.find(({agreementId}) => agreementId === id)?.score ?? null
 
 /** Lists the agencies whose score differs from the previous edition, including those that only one edition has. */
-export function buildScoreChanges(previous: ClosingEdition, scores: readonly PrintedScore[]): DocumentBody['blocks'] {
+export function buildScoreChanges(
+  previous: ApprovedYearEndScores,
+  scores: readonly PrintedScore[],
+): DocumentBody['blocks'] {
   const names = new Map([...previous.scores, ...scores].map(({agreementId, name}) => [agreementId, name]))
   const rows = [...names].flatMap(([id, name]) => {
     const before = findScore(previous.scores, id)
@@ -48,7 +55,7 @@ export function buildScoreChanges(previous: ClosingEdition, scores: readonly Pri
 export function amendResultNotice(
   notice: AgencyResultNotice,
   {agreementId, score}: Omit<PrintedScore, 'name'>,
-  previous: ClosingEdition,
+  previous: ApprovedYearEndScores,
   number: number,
 ): AgencyResultNotice {
   const before = previous.scores.find((each) => each.agreementId === agreementId)
@@ -57,7 +64,7 @@ export function amendResultNotice(
   const text = `แบบแจ้งผลนี้ใช้แทน${editionName(previous)} ${score && score === before.score ? 'โดยคะแนนสิ้นปีคงเดิม' : formerScore}`
   return {
     ...notice,
-    title: markAmendment(notice.title, String(number)),
+    title: appendAmendmentNumberToTitle(notice.title, String(number)),
     document: {...notice.document, blocks: [...notice.document.blocks, ...toDocumentBlocks([{text}])]},
   }
 }

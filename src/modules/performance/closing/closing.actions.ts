@@ -1,23 +1,29 @@
 import {type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {
-  correctEarlierApproval,
-  createApprovalAuthority,
+  correctPriorPaperApproval,
+  createApprovalSigningPolicyLoader,
   findPaperApproval,
   resolveProposalDate,
   submitForApproval,
   validateAmendmentDay,
   validateAmendmentReason,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
   type YearlyProposal,
 } from '#services/approvals'
-import {markFromPaper, type PaperAct} from '#services/from-paper'
+import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
-import {problemAt} from '#web/fields'
-import {amendResultNotice, readClosingEdition} from './amendment.ts'
+import {buildFieldError} from '#web/fields'
+import {amendResultNotice, readApprovedYearEndScores} from './amendment.ts'
 import {findClosing, readClosingRequests} from './closing.store.ts'
-import {buildResultNotice, printedScore, readAgencyScores} from './closing.text.ts'
-import {agreementClosings, type ClosingKey, closingAct, closingMatter, closingSubject} from './closing.ts'
+import {buildResultNotice, readAgencyScores, toPrintedAgencyScore} from './closing.text.ts'
+import {
+  agreementClosingApprovalKindName,
+  agreementClosingOnPaperKind,
+  agreementClosings,
+  type ClosingKey,
+  closingSubject,
+} from './closing.ts'
 
 /** Returns the id of a year's closing sheet, which is created if it does not exist. @throws Refusal forbidden */
 export async function beginAgreementClosing(tx: Tx, key: ClosingKey): Promise<string> {
@@ -34,7 +40,7 @@ export async function beginAgreementClosing(tx: Tx, key: ClosingKey): Promise<st
 function validateDay(field: string, stated: Day, {fiscalYear}: ClosingKey, previous?: Day | null): Problem[] {
   if (previous) return validateAmendmentDay(field, stated, previous)
   const day = fiscalYearEnd(fiscalYear)
-  return stated < day ? [problemAt(field, 'agreementClosing.problem.beforeEnd', {day})] : []
+  return stated < day ? [buildFieldError(field, 'agreementClosing.problem.beforeEnd', {day})] : []
 }
 
 /**
@@ -62,17 +68,22 @@ export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, in
   ]
   if (problems.length > 0) throw invalid(problems)
   agreementClosings.tell(tx, closing, 'proposed', note ? {reason: note} : {})
-  if (earlier) await markFromPaper(tx, deps, closingAct, {subjectId: id, unitId: closing.unitId}, earlier)
-  const decisionId = await submitForApproval(tx, deps, {...input, matter: closingMatter, subjectId: id})
+  if (earlier)
+    await markFromPaper(tx, deps, agreementClosingOnPaperKind, {subjectId: id, unitId: closing.unitId}, earlier)
+  const decisionId = await submitForApproval(tx, deps, {
+    ...input,
+    matter: agreementClosingApprovalKindName,
+    subjectId: id,
+  })
   const {approved} = requests
-  const replaced = approved[0] && previous ? await readClosingEdition(tx.db, approved[0].id, previous) : null
+  const replaced = approved[0] && previous ? await readApprovedYearEndScores(tx.db, approved[0].id, previous) : null
   const scores = agencies.map((agency) => ({
     agreementId: agency.agreement.id,
     decisionId,
     score: agency.calculatedScore,
     notice: JSON.stringify(
       replaced
-        ? amendResultNotice(buildResultNotice(agency), printedScore(agency), replaced, approved.length)
+        ? amendResultNotice(buildResultNotice(agency), toPrintedAgencyScore(agency), replaced, approved.length)
         : buildResultNotice(agency),
     ),
   }))
@@ -89,21 +100,21 @@ async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string})
   return {closing, ...findPaperApproval(await readClosingRequests(tx.db, closing.id), entry)}
 }
 
-export const agreementClosingPaperAct: PaperAct = {
+export const agreementClosingOnPaperHandler: OnPaperHandler = {
   label: 'agreementClosing.signedAct',
   subject: closingSubject,
-  power: createApprovalAuthority(closingMatter),
+  power: createApprovalSigningPolicyLoader(agreementClosingApprovalKindName),
   mayKeep: async (db, ability, {subjectId}) => Boolean(await agreementClosings.one(db, ability, subjectId)),
   async correct(tx, entry, facts, deps) {
     const {closing, decisionId, previousDay} = await lockPaperApproval(tx, entry)
     const problems = validateDay('doneOn', facts.doneOn, closing, previousDay)
     if (problems.length > 0) throw invalid(problems)
-    await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
+    await correctPriorPaperApproval(tx, deps, {...entry, decisionId}, facts)
     agreementClosings.tell(tx, closing, 'approved')
   },
   async withdraw(tx, entry, reason) {
     const {closing, decisionId} = await lockPaperApproval(tx, entry)
-    await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
+    await withdrawPriorPaperApproval(tx, {...entry, decisionId}, reason)
     agreementClosings.tell(tx, closing, 'returned')
   },
 }

@@ -19,11 +19,11 @@ import {
   type ClosingKey,
   closingPath,
   closingSubject,
-  closingTitle,
+  formatAgreementClosingTitle,
   resultNoticePath,
 } from './closing.ts'
 
-export const closingCrumbs = ({fiscalYear}: ClosingKey, t: Translate) => [
+export const buildAgreementClosingCrumbs = ({fiscalYear}: ClosingKey, t: Translate) => [
   {label: t('agreement.many'), href: `${agreementsPath}?year=${fiscalYear}`},
 ]
 
@@ -46,7 +46,7 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Agreement
   const {agencies} = await readAgencyScores(db, closing)
   const history = await loadTimeline(deps, caller, closingSubject, id, lang)
   return {
-    ...pageHead(closingTitle(closing, t), ...closingCrumbs(closing, t)),
+    ...pageHead(formatAgreementClosingTitle(closing, t), ...buildAgreementClosingCrumbs(closing, t)),
     ...describeDocumentRequests(requests, path, t),
     fromPaper: open ? null : `${path}/from-paper`,
     callouts: [

@@ -1,17 +1,17 @@
 // The approval request for the year-end score sheet (closing sheet), and each agency's printed result notice.
 import {type Reader, translator} from '#core'
-import {type ApprovalKind, listDecisionSteps, toDocumentView, yearlyDocumentRoutes} from '#services/approvals'
+import {type ApprovalKind, listDecisionSteps, toDocumentView, yearlyDocumentApprovalRoutes} from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {proposeAgreementClosing} from './closing.actions.ts'
-import {type FinalScore, findClosing, readClosingRequests, readFrozenNotices} from './closing.store.ts'
+import {type FinalScore, findClosing, listResultNoticeSnapshots, readClosingRequests} from './closing.store.ts'
 import {buildClosingRequest, readClosingWarnings} from './closing.text.ts'
 import {type AgencyResultNotice, agreementClosings, closingPath, closingSubject, readClosingNotice} from './closing.ts'
 
 export const resultNoticeView = 'performance/closing/notice'
 
-export const buildNoticeSheet = (
+export const buildResultNoticePrintout = (
   agreementId: string,
   notice: AgencyResultNotice,
   signature: string[],
@@ -29,12 +29,12 @@ export const buildNoticeSheet = (
  * Loads the stored copy of the notice that informs an agency of its final score, with the signature of the person who
  * approved the year's scores.
  */
-export async function readSignedNotice(db: Reader, {agreementId, decisionId, closedOn}: FinalScore) {
-  const frozen = (await readFrozenNotices(db, decisionId)).find((row) => row.agreementId === agreementId)
+export async function readSignedResultNotice(db: Reader, {agreementId, decisionId, closedOn}: FinalScore) {
+  const frozen = (await listResultNoticeSnapshots(db, decisionId)).find((row) => row.agreementId === agreementId)
   const step = (await listDecisionSteps(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
   return (
     frozen &&
-    buildNoticeSheet(
+    buildResultNoticePrintout(
       agreementId,
       readClosingNotice(frozen.notice),
       readSignatureLines(step?.signature ?? '[]'),
@@ -46,7 +46,7 @@ export async function readSignedNotice(db: Reader, {agreementId, decisionId, clo
 export const closingApproval: ApprovalKind = {
   label: 'agreementClosing.one',
   subject: closingSubject,
-  routes: yearlyDocumentRoutes,
+  routes: yearlyDocumentApprovalRoutes,
   href: closingPath,
   draw: buildClosingRequest,
   propose: proposeAgreementClosing,
@@ -64,9 +64,9 @@ export const closingApproval: ApprovalKind = {
   async toSign(db, id, signature) {
     const {open} = await readClosingRequests(db, id)
     if (!open) return null
-    return (await readFrozenNotices(db, open.id)).map(({agreementId, notice}) => ({
+    return (await listResultNoticeSnapshots(db, open.id)).map(({agreementId, notice}) => ({
       view: resultNoticeView,
-      model: buildNoticeSheet(agreementId, readClosingNotice(notice), signature),
+      model: buildResultNoticePrintout(agreementId, readClosingNotice(notice), signature),
     }))
   },
   ended: async (tx, id, {state}) =>

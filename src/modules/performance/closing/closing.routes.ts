@@ -2,25 +2,25 @@ import {can, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
-import {draftCallout, showDocument, showDraftDocument} from '#services/documents'
+import {buildDraftLinksNotice, showDocument, showDraftDocument} from '#services/documents'
 import {type Ctx, type DefinePages, formGroup, loadById, show} from '#web'
 import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {loadAgreementYearContext} from '../dashboard/year-context.ts'
 import {beginAgreementClosing, proposeAgreementClosing} from './closing.actions.ts'
-import {closingCrumbs, closingPage} from './closing.page.ts'
-import {buildNoticeSheet, readSignedNotice, resultNoticeView} from './closing.paper.ts'
+import {buildAgreementClosingCrumbs, closingPage} from './closing.page.ts'
+import {buildResultNoticePrintout, readSignedResultNotice, resultNoticeView} from './closing.paper.ts'
 import {buildResultNotice, readClosingWarnings} from './closing.text.ts'
 import {
   type AgreementClosing,
+  agreementClosingApprovalKindName,
+  agreementClosingOnPaperKind,
   agreementClosings,
   type ClosingKey,
-  closingAct,
-  closingMatter,
   closingPath,
   closingSubject,
-  closingTitle,
+  formatAgreementClosingTitle,
   newClosingPath,
   resultNoticePath,
 } from './closing.ts'
@@ -29,7 +29,7 @@ const path = closingPath(':id')
 const messages = 'agreementClosing'
 
 export const closingRoutes: DefinePages = (router, deps) => {
-  formGroup<ClosingKey>(router, deps, {messages, above: closingCrumbs})('new', {
+  formGroup<ClosingKey>(router, deps, {messages, above: buildAgreementClosingCrumbs})('new', {
     path: closingPath('new'),
     async load(ctx: Ctx) {
       const {year, ability} = await loadAgreementYearContext(ctx, deps)
@@ -52,10 +52,13 @@ export const closingRoutes: DefinePages = (router, deps) => {
     path,
     messages,
     subject: closingSubject,
-    signedAct: closingAct,
+    signedAct: agreementClosingOnPaperKind,
     load: loadById(deps, agreementClosings, 'propose'),
-    above: (row, t) => [...closingCrumbs(row, t), {label: closingTitle(row, t), href: closingPath(row.id)}],
-    draftLinks: ({id}, t) => draftCallout(t, requestDocumentName(closingMatter), id),
+    above: (row, t) => [
+      ...buildAgreementClosingCrumbs(row, t),
+      {label: formatAgreementClosingTitle(row, t), href: closingPath(row.id)},
+    ],
+    draftLinks: ({id}, t) => buildDraftLinksNotice(t, requestDocumentName(agreementClosingApprovalKindName), id),
     warnings: ({id}, t) => readClosingWarnings(deps.db, id, t),
     propose: proposeAgreementClosing,
   })
@@ -68,11 +71,11 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const [scored] = scoreAgreements(read, deps.clock.today())
   if (!scored || level !== 'agency') throw notFound()
   if (scored.final)
-    return showDocument(ctx, deps, resultNoticeView, orNotFound(await readSignedNotice(deps.db, scored.final)))
+    return showDocument(ctx, deps, resultNoticeView, orNotFound(await readSignedResultNotice(deps.db, scored.final)))
   await showDraftDocument(
     ctx,
     deps,
     resultNoticeView,
-    buildNoticeSheet(id, buildResultNotice({...scored, name: unitName}), []),
+    buildResultNoticePrintout(id, buildResultNotice({...scored, name: unitName}), []),
   )
 }

@@ -42,7 +42,7 @@ export async function readFinalScores(
     .execute()
 }
 
-export const readFrozenNotices = (db: Reader, decisionId: string) =>
+export const listResultNoticeSnapshots = (db: Reader, decisionId: string) =>
   db.selectFrom('finalScore').selectAll().where('decisionId', '=', decisionId).orderBy('agreementId').execute()
 
 const noticesSince = cachedQuery((db: Reader, {rows, since}: {rows: SqlCondition; since: Day}) =>
@@ -61,14 +61,18 @@ const noticesSince = cachedQuery((db: Reader, {rows, since}: {rows: SqlCondition
  * Lists the final-score notices approved since a date, latest first, for the agreements whose results the user may
  * report.
  */
-export const readRecentNotices = (db: Reader, ability: Ability, since: Day) =>
+export const listRecentResultNotices = (db: Reader, ability: Ability, since: Day) =>
   noticesSince(db, {rows: visible(ability, 'report', 'Agreement', 'agreement'), since})
 
 /**
  * Returns the address of a year's closing sheet for a reader who may propose it. Other readers get the address of its
  * approved request if they may read that request, and otherwise null.
  */
-export async function findClosingLink(db: Reader, ability: Ability, fiscalYear: number): Promise<string | null> {
+export async function findAgreementClosingUrl(
+  db: Reader,
+  ability: Ability,
+  fiscalYear: number,
+): Promise<string | null> {
   const unitId = await findRootUnitId(db)
   if (unitId === null) return null
   const closing = await findClosing(db, {unitId, fiscalYear})

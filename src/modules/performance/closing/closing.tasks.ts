@@ -3,7 +3,7 @@ import {findRootUnitId} from '#modules/compliance'
 import type {ReadTasks, Task} from '#services/tasks'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {agreementsPath, parseAgreementPeriods} from '../agreement/agreement.ts'
-import {findClosing, readClosingRequests, readRecentNotices} from './closing.store.ts'
+import {findClosing, listRecentResultNotices, readClosingRequests} from './closing.store.ts'
 import {readAgencyScores} from './closing.text.ts'
 import {type ClosingKey, closingPath, closingSubject, newClosingPath, resultNoticePath} from './closing.ts'
 
@@ -40,7 +40,7 @@ const readSheetTasks = cached(async (db: Reader, key: ClosingKey): Promise<Task[
 })
 
 async function readNoticeTasks(db: Reader, ability: Ability, today: Day): Promise<Task[]> {
-  const notices = await readRecentNotices(db, ability, addDays(today, -noticeDays))
+  const notices = await listRecentResultNotices(db, ability, addDays(today, -noticeDays))
   return notices.slice(0, 1).map(({agreementId, fiscalYear, decisionId}) => ({
     label: {key: 'agreementClosing.tile.notice'},
     about: {key: 'agreementClosing.tile.noticeAbout', values: {year: fiscalYear}},

@@ -2,8 +2,13 @@
 import {type Reader, type Translate, translator} from '#core'
 import {pluckIds} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {type ApprovalKind, createNameFreezer, markAmendment, toDocumentBlocks} from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {
+  type ApprovalKind,
+  appendAmendmentNumberToTitle,
+  createSubmittedNameLookup,
+  toDocumentBlocks,
+} from '#services/approvals'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
 import {selectAgreementsWithUnitName} from '../agreement/agreement.store.ts'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
@@ -13,9 +18,14 @@ import {type ScoredAgreement, scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {formatWeight, fullWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {highestScore} from '../indicator/score.ts'
-import {buildScoreChanges, type ClosingEdition, readClosingEdition} from './amendment.ts'
+import {type ApprovedYearEndScores, buildScoreChanges, readApprovedYearEndScores} from './amendment.ts'
 import {findClosing, readClosingRequests} from './closing.store.ts'
-import {type AgencyResultNotice, type ClosingKey, closingMatter, closingTitle} from './closing.ts'
+import {
+  type AgencyResultNotice,
+  agreementClosingApprovalKindName,
+  type ClosingKey,
+  formatAgreementClosingTitle,
+} from './closing.ts'
 
 const thai = translator('th')
 
@@ -68,7 +78,7 @@ export async function readClosingWarnings(db: Reader, id: string, t: Translate):
 
 const fullScore = ({agreement}: AgencyScore): string => String(highestScore(agreement.scale) / scoreUnitsPerPoint)
 
-export const printedScore = ({agreement, name, calculatedScore}: AgencyScore) => ({
+export const toPrintedAgencyScore = ({agreement, name, calculatedScore}: AgencyScore) => ({
   agreementId: agreement.id,
   name,
   score: formatOptionalScore(calculatedScore),
@@ -107,7 +117,7 @@ export function buildResultNotice(agency: AgencyScore): AgencyResultNotice {
   }
 }
 
-function buildTables(agencies: readonly AgencyScore[], previous: ClosingEdition | null) {
+function buildTables(agencies: readonly AgencyScore[], previous: ApprovedYearEndScores | null) {
   const scores = agencies.map((agency) => [
     agency.name,
     fullScore(agency),
@@ -126,7 +136,7 @@ function buildTables(agencies: readonly AgencyScore[], previous: ClosingEdition 
       ...toDocumentBlocks([
         {table: {head: ['หน่วยงาน', 'คะแนนเต็ม', 'ประเมินตนเอง', 'คะแนนสิ้นปี', 'หมายเหตุ'], rows: scores}},
       ]),
-      ...(previous ? buildScoreChanges(previous, agencies.map(printedScore)) : []),
+      ...(previous ? buildScoreChanges(previous, agencies.map(toPrintedAgencyScore)) : []),
     ],
     ผลที่ปรับ: toDocumentBlocks(
       adjustments.length > 0 ? [{heading: 'ผลที่ประเมินต่างจากที่รายงาน', table: {head, rows: adjustments}}] : [],
@@ -138,7 +148,7 @@ export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNa
   const closing = await findClosing(db, {id})
   if (!closing) return null
   const {unitId, fiscalYear} = closing
-  const {say: freezeName, usedNames: names} = createNameFreezer(frozenNames)
+  const {say: freezeName, usedNames: names} = createSubmittedNameLookup(frozenNames)
   const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
   const {agencies} = await readAgencyScores(db, closing)
   const {approved} = await readClosingRequests(db, id)
@@ -147,10 +157,10 @@ export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNa
   const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined
   const previousId = freezeName('amends', replaced?.id ?? '')
   const previous = previousId
-    ? await readClosingEdition(db, previousId, freezeName('amendsOn', replaced?.closedOn ?? ''))
+    ? await readApprovedYearEndScores(db, previousId, freezeName('amendsOn', replaced?.closedOn ?? ''))
     : null
-  const body = shippedBody({
-    kind: closingMatter,
+  const body = buildBodyFromStandardWording({
+    kind: agreementClosingApprovalKindName,
     unitId,
     shipped: `
       {จังหวัด}ได้ประเมินผลตามคำรับรองการปฏิบัติราชการ ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ของหน่วยงาน {จำนวนหน่วยงาน} แห่ง ดังนี้
@@ -166,6 +176,6 @@ export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNa
   // The amendment number is the count of earlier approvals. It is stored on submission, because the count rises once
   // this request is itself approved.
   const amendment = freezeName('amendment', String(approved.length))
-  const title = markAmendment(closingTitle(closing), amendment)
+  const title = appendAmendmentNumberToTitle(formatAgreementClosingTitle(closing), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}
 }

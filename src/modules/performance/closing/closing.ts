@@ -4,7 +4,7 @@
 import {z} from 'zod'
 import {buildNameLookup, entity, translator} from '#core'
 import {frozenJsonReader} from '#lib'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import {documentBodySchema} from '#services/documents'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 
@@ -32,19 +32,19 @@ declare module '#core' {
 }
 
 export const closingSubject = 'AgreementClosing'
-export const closingMatter = 'agreement-closing'
-export const closingAct = 'agreement-closing-approved'
+export const agreementClosingApprovalKindName = 'agreement-closing'
+export const agreementClosingOnPaperKind = 'agreement-closing-approved'
 export const closingPath = (id: string): string => `${agreementsPath}/closings/${id}`
 export const newClosingPath = (fiscalYear: number): string => `${closingPath('new')}?year=${fiscalYear}`
 export const resultNoticePath = (agreementId: string): string => `${agreementPath(agreementId)}/notice/print`
 
-export const closingTitle = ({fiscalYear}: ClosingKey, t = translator('th')): string =>
+export const formatAgreementClosingTitle = ({fiscalYear}: ClosingKey, t = translator('th')): string =>
   t('agreementClosing.title', {year: fiscalYear})
 
 export const agreementClosings = entity('agreementClosing', {
   subject: closingSubject,
   event: 'performance.closing',
-  name: buildNameLookup('agreementClosing', (row) => closingTitle(row)),
+  name: buildNameLookup('agreementClosing', (row) => formatAgreementClosingTitle(row)),
   page: {
     label: 'agreementClosing.one',
     messages: 'agreementClosing',
@@ -53,7 +53,7 @@ export const agreementClosings = entity('agreementClosing', {
       // The sheet lists all agencies, so it needs a role over the whole province.
       const ownProvince = {unitId: {$in: provinces('hr-head', 'hr-officer')}}
       allow(['read', 'propose'], closingSubject, ownProvince)
-      allow(proposerActions, 'Decision', {...ownProvince, matter: closingMatter})
+      allow(approvalSubmitterPermissions, 'Decision', {...ownProvince, matter: agreementClosingApprovalKindName})
     },
   },
 })

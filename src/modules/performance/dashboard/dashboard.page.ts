@@ -1,6 +1,6 @@
 import {can, type Module, type Translate} from '#core'
 import {findRootUnitId} from '#modules/compliance'
-import {buildOverviewCard, type OverviewCard, unrecordedCard} from '#services/briefing'
+import {buildNoDataCard, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
 import {pageHead} from '#web'
 import {buildGaugeChart} from '#web/charts'
@@ -17,8 +17,8 @@ import {loadProvinceAgreementScores} from './province-scores.ts'
 import {isScoredAgreementSigned, rankAtRiskIndicators, type ScoredAgreement} from './scoring.ts'
 import {
   type AgreementYearContext,
-  agreementTabs,
   buildAgreementYearLinks,
+  buildAgreementYearTabs,
   coveragePath,
   dashboardPath,
 } from './year-context.ts'
@@ -37,7 +37,7 @@ export const agreementOverviewCards: NonNullable<Module['overview']> = async ({d
   const [first] = scores.present
   if (first) return [agreementCard(first, `${dashboardPath}?of=${first.agreement.id}`, t)]
   const heading = {id: 'agreement', title: t('overview.agreement.title'), href: dashboardPath}
-  return [unrecordedCard(heading, t('overview.agreement.none', {year}), t)]
+  return [buildNoDataCard(heading, t('overview.agreement.none', {year}), t)]
 }
 
 /** Builds a card with last year's score, labelled with its year, and a note on why the current year has no score. */
@@ -148,7 +148,7 @@ export function dashboardPage({scored, chosen, years}: AgreementDashboardData, r
   const shown = chosen ? buildAgreementSummary(chosen, scored, reader) : null
   return {
     ...pageHead(t('dashboard.title')),
-    ...agreementTabs('dashboard', reader),
+    ...buildAgreementYearTabs('dashboard', reader),
     years: buildAgreementYearLinks(dashboardPath, year, years),
     lead: t(chosen ? 'dashboard.lead' : 'dashboard.none', {year}),
     others: buildOtherAgreementLinks(scored, chosen, reader),

@@ -2,14 +2,14 @@
 // Thai, and a workbook of the year's indicators, targets, results and scores.
 
 import {type Reader, translator} from '#core'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {formatDay} from '#thai'
 import {formatScore, fullWeight, indicatorValueScale, scoreInHundredths, scoreUnitsPerPoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
 import {fullYearPeriod, getTargetsForPeriod, parseYearlyTargets} from '../indicator/measurement.ts'
-import {highestScore, levelPoints} from '../indicator/score.ts'
+import {highestScore, levelPointsByScale} from '../indicator/score.ts'
 import {getReportVerificationState} from '../report/report.ts'
 import {type AgreementDashboardData, buildAgreementSummary} from './dashboard.page.ts'
 import {
@@ -26,7 +26,7 @@ import {type AgreementYearContext, dashboardPath} from './year-context.ts'
  * Converts a fixed-point integer to a numeric cell that a spreadsheet can calculate with. `one` is the integer that
  * represents 1.
  */
-const toNumberCell = (units: number, one: number): WrittenCell => units / one
+const toNumberCell = (units: number, one: number): ExportCellValue => units / one
 
 export function dashboardSheet(
   db: Reader,
@@ -38,8 +38,10 @@ export function dashboardSheet(
   const title = `${t('dashboard.title')} ${year}`
   const of = (key: string) => t(`dashboard.${key}`)
   // The targets and the four columns before them are those that an import of indicators needs.
-  const points = [...new Set(scored.flatMap(({agreement}) => levelPoints[agreement.scale]))].sort((a, b) => a - b)
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+  const points = [...new Set(scored.flatMap(({agreement}) => levelPointsByScale[agreement.scale]))].sort(
+    (a, b) => a - b,
+  )
+  async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
     for (const each of scored) {
       const indicators = await listAgreementIndicators(db, each.agreement.id)
       const owners = await loadIndicatorOwnerNames(db, indicators)
@@ -53,7 +55,7 @@ export function dashboardSheet(
           row?.dataSource ?? null,
           row?.evidence ?? null,
           owners.get(row?.ownerOfficialId ?? '') ?? null,
-          ...points.map((level) => targets[levelPoints[each.agreement.scale].indexOf(level)] ?? null),
+          ...points.map((level) => targets[levelPointsByScale[each.agreement.scale].indexOf(level)] ?? null),
           each.score === null ? null : toNumberCell(scoreInHundredths(each.score), 100),
           describeScoreSource(each, t),
         ]
@@ -99,7 +101,7 @@ function buildIndicatorCells(
   {agreement, outdated}: ScoredAgreement,
   measured: MeasuredIndicator,
   {t, lang, nameOf}: AgreementYearContext,
-): WrittenCell[] {
+): ExportCellValue[] {
   const {indicator, results} = measured
   const last = results.at(-1)
   const isNumber = indicator.direction !== 'yes-no'

@@ -1,6 +1,6 @@
 // Formats an indicator as a row for the dashboard, its printed page and its workbook.
 import type {Translate} from '#core'
-import {formatScore, formatValue, formatWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatScore, formatWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {
   fullYearPeriod,
@@ -79,14 +79,14 @@ export function formatIndicatorValue(
 ): string {
   if (value === null) return t('dashboard.noData')
   if (direction === 'yes-no') return t(value > 0 ? 'layout.yes' : 'layout.no')
-  return formatValue(value)
+  return formatIndicatorNumber(value)
 }
 
 /**
  * Lists notes on an agreement's score: that it is final, and why it differs from the reported score or from the current
  * records.
  */
-export function scoreNotes(scored: ScoredAgreement, t: Translate): string[] {
+export function listAgreementScoreNotes(scored: ScoredAgreement, t: Translate): string[] {
   const {final, isChangedSinceClosing, calculatedScore, sentScore, measured} = scored
   const isAssessed = measured.some(({results}) => results.at(-1)?.assessment)
   const now = calculatedScore === null ? '–' : formatScore(calculatedScore)
@@ -104,7 +104,7 @@ export function scoreNotes(scored: ScoredAgreement, t: Translate): string[] {
  */
 export const listScoreCaveats = (scored: ScoredAgreement, t: Translate): string[] => [
   ...(scored.outdated ? [formatOutdatedReportWarning(scored.outdated, t)] : []),
-  ...scoreNotes(scored, t),
+  ...listAgreementScoreNotes(scored, t),
   ...(scored.notDue > 0 ? [t('agreement.report.notDue', {weight: formatWeight(scored.notDue)})] : []),
 ]
 
@@ -122,7 +122,7 @@ export function describeScoreSource(scored: ScoredAgreement, t: Translate): stri
 export function formatTopTarget(indicator: IndicatorTargetColumns, period: number, t: Translate): string {
   if (indicator.direction === 'yes-no') return t('layout.yes')
   const highest = getTargetsForPeriod(indicator, period).at(-1)
-  return highest === undefined ? t('dashboard.noTarget') : formatValue(highest)
+  return highest === undefined ? t('dashboard.noTarget') : formatIndicatorNumber(highest)
 }
 
 export function buildDashboardIndicatorRow(measured: MeasuredIndicator, scale: AgreementScale, t: Translate) {

@@ -6,8 +6,8 @@ import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {FinalScore} from '../closing/closing.store.ts'
 import {fullWeight, multiplyDivideRounded, scoreInHundredths} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
-import {weightsTotal} from '../indicator/indicator.ts'
-import {calculateWeightedScore, highestScore, levelPoints, lowestScore} from '../indicator/score.ts'
+import {sumIndicatorWeights} from '../indicator/indicator.ts'
+import {calculateWeightedScore, highestScore, levelPointsByScale, lowestScore} from '../indicator/score.ts'
 import type {OutdatedReport} from '../report/outdated.ts'
 import {getReportVerificationState, type VerificationState} from '../report/report.ts'
 import type {AgreementScoringData, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
@@ -30,7 +30,7 @@ export const findLatestEndedPeriod = (periods: readonly number[], fiscalYear: nu
 
 /** Returns the score of a scale's middle level. An indicator that scores lower counts as behind. */
 const middleScore = (scale: AgreementScale): number => {
-  const points = levelPoints[scale]
+  const points = levelPointsByScale[scale]
   return points[Math.floor(points.length / 2)] ?? 0
 }
 
@@ -153,7 +153,7 @@ export function scoreAgreements(read: AgreementScoringData, today: Day): ScoredA
     const [latest] = agreed.flatMap((indicator) => lastOf(indicator) ?? []).sort((a, b) => b.period - a.period)
     const {period = null, sentScore = null} = latest ?? {}
     const outdated = read.outdated.find((each) => each.agreementId === agreement.id && each.period === period) ?? null
-    const notDue = weightsTotal(agreed.filter((indicator) => lastOf(indicator)?.score === null))
+    const notDue = sumIndicatorWeights(agreed.filter((indicator) => lastOf(indicator)?.score === null))
     const source = {period, verification: getReportVerificationState(latest ?? {}), outdated, sentScore, notDue}
     const final = read.finalScores?.find(({agreementId}) => agreementId === agreement.id) ?? null
     const isChangedSinceClosing = final !== null && rounded(final.score) !== rounded(score)

@@ -4,12 +4,12 @@ import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, getPageReader, type PersonalReader, parseQueryParams} from '#web'
+import {type Ctx, getPageReader, type PageReaderWithActor, parseQueryParams} from '#web'
 import {agreementsPath, formatAgreementMakerName} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
 import type {YearAgreement} from './year.store.ts'
 
-export type AgreementYearContext = PersonalReader & {
+export type AgreementYearContext = PageReaderWithActor & {
   year: number
   nameOf(agreement: Pick<YearAgreement, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
 }
@@ -43,7 +43,10 @@ const tabPaths = {
 type TabName = keyof typeof tabPaths
 
 /** The tabs between the pages of a year. Readers without a role see only the list and their own indicators. */
-export function agreementTabs(current: TabName, {actor, year, t}: Pick<AgreementYearContext, 'actor' | 'year' | 't'>) {
+export function buildAgreementYearTabs(
+  current: TabName,
+  {actor, year, t}: Pick<AgreementYearContext, 'actor' | 'year' | 't'>,
+) {
   const open: TabName[] = [
     ...(actor.grants.length > 0 ? (['dashboard', 'agreements', 'coverage'] as const) : (['agreements'] as const)),
     ...(actor.officialId === null ? [] : (['own'] as const)),

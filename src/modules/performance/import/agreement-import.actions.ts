@@ -1,10 +1,10 @@
 import {type Ability, type Caller, can, type Deps, langs, type Reader, type Tx} from '#core'
 import {conflict, forbidden, idPattern, newId, notFound, pluckIds, Refusal} from '#lib'
-import {type ImportTarget, type ParsedTable, type TableRow, wordKey} from '#lib/tables'
+import {type ImportTarget, normaliseForMatching, type ParsedTable, type TableRow} from '#lib/tables'
 import {
-  agencyTarget,
   findExpectedLeaverIds,
   findOfficialsByName,
+  loadExpectedImportAgency,
   loadUnitDirectoryOnDate,
   provinceOfUnit,
 } from '#modules/personnel'
@@ -17,7 +17,7 @@ import {formatWeight, fullWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {findAgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {listUnitIndicatorOwners} from '../indicator/indicator.store.ts'
-import {weightsTotal} from '../indicator/indicator.ts'
+import {sumIndicatorWeights} from '../indicator/indicator.ts'
 import {recordIndicatorResult} from '../indicator/result.actions.ts'
 import {loadResultGrid} from '../report/report.store.ts'
 import type {AgreementImportTable, AgreementTable, IndicatorTable} from '../tables.ts'
@@ -29,7 +29,13 @@ import {
   indicatorImportKind,
   parseAgreementImportContent,
 } from './agreement-import.ts'
-import {dashboardColumns, fractionColumns, indicatorColumns, maxAgreementImportRows, resultColumns} from './columns.ts'
+import {
+  buildIndicatorImportColumns,
+  dashboardColumns,
+  fractionColumns,
+  maxAgreementImportRows,
+  resultImportColumns,
+} from './columns.ts'
 import {type ImportedIndicator, isIndicatorUnchanged, parseIndicatorRows} from './indicator-rows.ts'
 import {type AgreementImportRow, normaliseImportText} from './read-rows.ts'
 import {parseResultRows} from './result-rows.ts'
@@ -46,18 +52,22 @@ export async function loadAgreementImportContext(db: Reader, ability: Ability, {
   if (what === indicatorImportKind) {
     const draft = await findAgreementDraft(db, agreement)
     if (!draft) throw conflict('agreement.problem.notADraft')
-    return {...place, draft, columns: indicatorColumns(draft.agreement.scale)}
+    return {...place, draft, columns: buildIndicatorImportColumns(draft.agreement.scale)}
   }
   if (!parseAgreementPeriods(agreement).some((period) => String(period) === what)) throw notFound()
   if (!isAgreementInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  return {...place, draft: null, columns: resultColumns}
+  return {...place, draft: null, columns: resultImportColumns}
 }
 
 /**
  * Creates the handler for an uploaded workbook of indicators or results. It stores the parsed rows, so that they can be
  * previewed before they are applied.
  */
-export async function agreementIntake({db}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
+export async function createAgreementImportHandler(
+  {db}: Deps,
+  {ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler> {
   const {agreement, what, office, draft, columns} = await loadAgreementImportContext(db, ability, about)
   const {id: agreementId, unitId} = agreement
   const href = agreementImportsPath(agreementId, what)
@@ -96,7 +106,7 @@ export async function buildAgreementImportTarget(
   what: string,
 ): Promise<ImportTarget> {
   const {fiscalYear, unitId} = agreement
-  const target = {fiscalYear, agency: await agencyTarget(db, unitId)}
+  const target = {fiscalYear, agency: await loadExpectedImportAgency(db, unitId)}
   if (what === indicatorImportKind) return target
   const from = fiscalYearStart(fiscalYear)
   const months = Number(what)
@@ -114,7 +124,8 @@ async function filterRowsForAgreement(
   what: string,
   table: ParsedTable,
 ): Promise<ParsedTable> {
-  const sideOf = ({maker, framework}: TableRow['values']) => (maker && framework ? wordKey(maker + framework) : null)
+  const sideOf = ({maker, framework}: TableRow['values']) =>
+    maker && framework ? normaliseForMatching(maker + framework) : null
   const sides = new Set(table.rows.flatMap(({values}) => sideOf(values) ?? []))
   if (what === indicatorImportKind && sides.size <= 1) return table
   const maker = formatAgreementMakerName(agreement, (await loadUnitDirectoryOnDate(db)).get(agreement.unitId)?.label)
@@ -236,7 +247,7 @@ async function applyIndicators(
     if (before) wanted[at] = {...before, ...fields, version: before.version + 1}
     else wanted.push(newIndicator(tx, id, {...fields, number: wanted.length + 1}))
   }
-  const total = weightsTotal(wanted)
+  const total = sumIndicatorWeights(wanted)
   if (total > fullWeight) throw excessWeightRefusal(total)
   await saveDraftIndicators(tx, draft, wanted)
   return draft.agreement

@@ -1,6 +1,6 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {type ImportTarget, periodSheetName} from '#lib/tables'
 import {
   buildImportFormOptions,
@@ -48,11 +48,11 @@ import {
 } from './agreement-import.ts'
 import {
   type AgreementImportColumn,
+  buildIndicatorImportColumns,
   fractionColumns,
   importAgencyColumn,
-  indicatorColumns,
   maxAgreementImportRows,
-  resultColumns,
+  resultImportColumns,
 } from './columns.ts'
 import type {AgreementImportRow} from './read-rows.ts'
 
@@ -142,7 +142,7 @@ const thai = translator('th')
 const workbook = (
   sheet: string,
   columns: readonly AgreementImportColumn[],
-  rows: readonly Record<string, WrittenCell>[],
+  rows: readonly Record<string, ExportCellValue>[],
 ) =>
   writeWorkbook({
     sheet,
@@ -158,7 +158,7 @@ const indicatorsTemplate = (
 ) =>
   workbook(
     'ตัวชี้วัด',
-    indicatorColumns(scale),
+    buildIndicatorImportColumns(scale),
     indicators.map((row) => ({
       name: row.name,
       weight: row.weight / (fullWeight / 100),
@@ -179,18 +179,18 @@ function resultsTemplate(
   target: ImportTarget,
 ) {
   const resultOf = new Map(results.map((each) => [each.indicatorId, each]))
-  const reached = ({direction}: IndicatorTable, value: number | null): WrittenCell => {
+  const reached = ({direction}: IndicatorTable, value: number | null): ExportCellValue => {
     if (value === null) return null
     return direction === 'yes-no' ? thai(value > 0 ? 'layout.yes' : 'layout.no') : value / indicatorValueScale
   }
-  const part = (row: IndicatorTable, name: 'numerator' | 'denominator'): WrittenCell => {
+  const part = (row: IndicatorTable, name: 'numerator' | 'denominator'): ExportCellValue => {
     const figure = parseIndicatorFraction(row) ? resultOf.get(row.id)?.[name] : null
     return typeof figure === 'number' ? figure / indicatorValueScale : null
   }
   return workbook(
     periodSheetName(target) ?? '',
     [
-      ...resultColumns,
+      ...resultImportColumns,
       ...(indicators.some((row) => parseIndicatorFraction(row)) ? fractionColumns : []),
       ...(target.agency ? [importAgencyColumn] : []),
     ],

@@ -2,10 +2,10 @@
 import {translator} from '#core'
 import {buildVocabulary, type Column as TableColumn} from '#lib/tables'
 import {listExportedHeadings} from '#services/imports'
-import {scoreUnitsPerPoint, valuePlaces, weightPlaces} from '../decimal.ts'
+import {indicatorValueDecimalPlaces, scoreUnitsPerPoint, weightDecimalPlaces} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {indicatorDirections, targetFieldNames} from '../indicator/indicator.ts'
-import {levelPoints} from '../indicator/score.ts'
+import {levelPointsByScale} from '../indicator/score.ts'
 
 export type AgreementImportColumn = TableColumn & {width: number}
 
@@ -41,19 +41,19 @@ const targetColumn = (points: number, at: number): AgreementImportColumn => ({
     new RegExp(`^(?:(?:ค่า)?เป้าหมาย|เกณฑ์(?:การให้คะแนน)?)?(?:ระดับ|คะแนน|ขั้น(?:ต้น|ต่ำ|สูง)|มาตรฐาน)?${points}(?:คะแนน)?$`),
   ],
   kind: 'number',
-  places: valuePlaces,
+  places: indicatorValueDecimalPlaces,
   width: 16,
 })
 
 /** The columns for indicators, with one target for each level of the scale. */
-export const indicatorColumns = (scale: AgreementScale): AgreementImportColumn[] => [
+export const buildIndicatorImportColumns = (scale: AgreementScale): AgreementImportColumn[] => [
   name,
   {
     field: 'weight',
     heading: 'น้ำหนัก (ร้อยละ)',
     also: ['น้ำหนัก', 'ค่าน้ำหนัก', english('dashboard.weightTitle')],
     kind: 'number',
-    places: weightPlaces,
+    places: weightDecimalPlaces,
     needed: true,
     width: 16,
   },
@@ -72,7 +72,7 @@ export const indicatorColumns = (scale: AgreementScale): AgreementImportColumn[]
     kind: directionLabels,
     width: 22,
   },
-  ...levelPoints[scale].map((points, at) => targetColumn(points / scoreUnitsPerPoint, at)),
+  ...levelPointsByScale[scale].map((points, at) => targetColumn(points / scoreUnitsPerPoint, at)),
   {
     field: 'dataSource',
     heading: 'แหล่งข้อมูล',
@@ -97,7 +97,7 @@ export const indicatorColumns = (scale: AgreementScale): AgreementImportColumn[]
 ]
 
 /** The columns for the results of one period. */
-export const resultColumns: AgreementImportColumn[] = [
+export const resultImportColumns: AgreementImportColumn[] = [
   {field: 'number', heading: 'ที่', also: ['ลำดับ', 'ลำดับที่'], kind: 'any', width: 6},
   name,
   {
@@ -106,7 +106,7 @@ export const resultColumns: AgreementImportColumn[] = [
     also: ['ผล', 'ผลงาน', 'ผลที่ได้'],
     fallback: listExportedHeadings('dashboard.value'),
     kind: 'number',
-    places: valuePlaces,
+    places: indicatorValueDecimalPlaces,
     needed: true,
     width: 18,
   },
@@ -123,7 +123,7 @@ export const fractionColumns = ['numerator', 'denominator'].map(
     heading: thai(`agreement.field.${field}`),
     also: [english(`agreement.field.${field}`)],
     kind: 'number',
-    places: valuePlaces,
+    places: indicatorValueDecimalPlaces,
     width: 16,
   }),
 )

@@ -1,13 +1,13 @@
 import {hasChangedFields} from '#core'
 import {cleanCell, decodeRowPosition, type ParsedTable, type TableRow} from '#lib/tables'
 import {collectColumnProblems} from '#services/imports'
-import {formatValue} from '../decimal.ts'
+import {formatIndicatorNumber} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {type IndicatorInput, indicatorFields} from '../indicator/indicator.fields.ts'
 import {targetFieldNames, validateIndicatorTargets} from '../indicator/indicator.ts'
 import {parseYearlyTargets} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {indicatorColumns} from './columns.ts'
+import {buildIndicatorImportColumns} from './columns.ts'
 import {type AgreementImportRow, listClearedColumns, normaliseImportText, parseRowWithFields} from './read-rows.ts'
 
 /**
@@ -46,7 +46,7 @@ export function parseIndicatorRows(
   scale: AgreementScale,
   indicators: readonly IndicatorTable[],
 ) {
-  const columns = indicatorColumns(scale)
+  const columns = buildIndicatorImportColumns(scale)
   const byName = new Map(indicators.map((each) => [normaliseImportText(each.name), each]))
   const seen = new Set<string>()
   const isFraction = areFractions(rows)
@@ -55,7 +55,7 @@ export function parseIndicatorRows(
     const key = normaliseImportText(values.name ?? '')
     const before = byName.get(key)
     const stored = Object.fromEntries(
-      (before ? parseYearlyTargets(before) : []).map((it, at) => [targetFieldNames[at], formatValue(it)]),
+      (before ? parseYearlyTargets(before) : []).map((it, at) => [targetFieldNames[at], formatIndicatorNumber(it)]),
     )
     // Use the unit of measure as written, because a dash is a valid unit for a yes-or-no indicator.
     const typed = {...stored, ...values, measure: cleanCell(written.measure)}

@@ -6,9 +6,9 @@ import {calculateResultValue, listImplausibleResultWarnings, type ResultCalculat
 import {fractionFields, indicatorResultFields} from '../indicator/indicator.fields.ts'
 import {parseIndicatorFraction} from '../indicator/measurement.ts'
 import {type ResultGrid, type ResultGridRow, validateIndicatorResult} from '../report/grid.ts'
-import {fractionColumns, resultColumns} from './columns.ts'
+import {fractionColumns, resultImportColumns} from './columns.ts'
 import {type AgreementImportRow, listClearedColumns, normaliseImportText, parseRowWithFields} from './read-rows.ts'
-import {withoutMeasure, withoutNumbering} from './result-cells.ts'
+import {stripIndicatorNumbering, stripUnitOfMeasure} from './result-cells.ts'
 
 /** `version`: the version of the result that existed when the workbook was read; 0 if there was none. */
 export type ImportedResult = {
@@ -46,7 +46,7 @@ function changedParts({values}: TableRow, known: ResultGridRow | undefined) {
   }
   // The label of a numerator or denominator ends with its unit in brackets, as in เงินที่เบิกจ่ายแล้ว (ล้านบาท).
   const figureOf = (part: 'numerator' | 'denominator') =>
-    withoutMeasure(values[part] ?? '', /\(([^()]+)\)$/.exec(fraction[part])?.[1] ?? '')
+    stripUnitOfMeasure(values[part] ?? '', /\(([^()]+)\)$/.exec(fraction[part])?.[1] ?? '')
   const typed = {numerator: figureOf('numerator'), denominator: figureOf('denominator')}
   const {data, problems} = parseRowWithFields(fractionFields(fraction), typed)
   const isStored = data?.numerator === known.result?.numerator && data?.denominator === known.result?.denominator
@@ -58,7 +58,8 @@ export function parseResultRows({rows, reading}: ParsedTable, grid: ResultGrid):
   const seen = new Set<string>()
   return rows.map((row): AgreementImportRow<ImportedResult> => {
     const {name = '', value = '', note} = row.values
-    const known = byName.get(normaliseImportText(name)) ?? byName.get(normaliseImportText(withoutNumbering(name)))
+    const known =
+      byName.get(normaliseImportText(name)) ?? byName.get(normaliseImportText(stripIndicatorNumbering(name)))
     const {indicator, result: before} = known ?? {}
     const payload = {...decodeRowPosition(row.place, reading.sheets), name: cleanCell(row.written.name)}
     const {parts, problems: inParts} = changedParts(row, known)
@@ -67,7 +68,7 @@ export function parseResultRows({rows, reading}: ParsedTable, grid: ResultGrid):
       return {...payload, problems: [], outcome: 'empty', input: null}
     const isAnswer = indicator?.direction === 'yes-no'
     const typed = {
-      value: isAnswer ? normaliseYesNo(value) : withoutMeasure(value, indicator?.measure ?? ''),
+      value: isAnswer ? normaliseYesNo(value) : stripUnitOfMeasure(value, indicator?.measure ?? ''),
       note: note ?? before?.note,
     }
     const parsed = parseRowWithFields(indicatorResultFields(indicator), typed)
@@ -83,7 +84,7 @@ export function parseResultRows({rows, reading}: ParsedTable, grid: ResultGrid):
         ? validateIndicatorResult(known, {...parsed.data, ...figures, notDue})
         : []),
     ]
-    const all = collectColumnProblems(row, [...resultColumns, ...fractionColumns], wrong)
+    const all = collectColumnProblems(row, [...resultImportColumns, ...fractionColumns], wrong)
     if (!indicator || !parsed.data || all.length > 0)
       return {...payload, problems: all, outcome: 'refused', input: null}
     seen.add(indicator.id)
@@ -103,7 +104,7 @@ export function parseResultRows({rows, reading}: ParsedTable, grid: ResultGrid):
       !hasNewParts && before?.value === reached && before.note === why && notDue === (before.score === null)
     const outcome = !before ? 'new' : isSame ? 'same' : 'changed'
     const doubts = listImplausibleResultWarnings(indicator, grid.period, input, grid.results)
-    const emptied = listClearedColumns(row, resultColumns, {...before, ...(parts && {value: null})})
+    const emptied = listClearedColumns(row, resultImportColumns, {...before, ...(parts && {value: null})})
     const shown = {direction: indicator.direction, value: reached, before: before?.value ?? null}
     return {...payload, problems: [], outcome, input, doubts, emptied, ...(!notDue && {figures: shown})}
   })

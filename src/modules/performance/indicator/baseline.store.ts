@@ -2,7 +2,7 @@
 // result arrives after the new agreement is drafted.
 import {type Ability, type Reader, type Translate, visible} from '#core'
 import {pluckIds} from '#lib'
-import {wordKey} from '#lib/tables'
+import {normaliseForMatching} from '#lib/tables'
 import {listOutdatedReports} from '../report/report.store.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 import {withAssessedFigures} from './assessment.ts'
@@ -45,7 +45,7 @@ export async function loadIndicatorBaselines(
   )
   const lines = new Map<string, string>()
   for (const {id, previousId, name} of rows) {
-    const isNamesake = (other: IndicatorTable) => wordKey(other.name) === wordKey(name)
+    const isNamesake = (other: IndicatorTable) => normaliseForMatching(other.name) === normaliseForMatching(name)
     const old = earlier.find((each) => each.id === previousId) ?? earlier.find(isNamesake)
     if (!old) continue
     const result = results.findLast(({indicatorId}) => indicatorId === old.id)

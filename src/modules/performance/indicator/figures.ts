@@ -1,6 +1,6 @@
 // Validates the figures entered for an indicator's result, calculates its value, and detects likely typing errors.
 import type {Message, Problem} from '#lib'
-import {formatScore, formatValue, indicatorValueScale, isStorableIndicatorValue} from '../decimal.ts'
+import {formatIndicatorNumber, formatScore, indicatorValueScale, isStorableIndicatorValue} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {calculateFractionValue, parseIndicatorFraction, parsePeriodTargets, parseYearlyTargets} from './measurement.ts'
 
@@ -31,7 +31,7 @@ export function validateResultFigures(indicator: IndicatorTable, input: EnteredF
   if (calculated === null) return []
   if (!isStorableIndicatorValue(calculated)) return at('numerator', 'decimal.tooLarge')
   if (typeof value !== 'number' || value === calculated) return []
-  return at('value', 'problem.otherValue', {value: formatValue(calculated)})
+  return at('value', 'problem.otherValue', {value: formatIndicatorNumber(calculated)})
 }
 
 /**
@@ -44,8 +44,8 @@ export function resultToFormValues(indicator: IndicatorTable, result: ResultFigu
   if (indicator.direction === 'yes-no') return {value: value > 0 ? 'yes' : 'no'}
   // Check that the parts still give the stored value, because a signed change may have altered the formula.
   if (numerator !== null && denominator !== null && calculateResultValue(indicator, {numerator, denominator}) === value)
-    return {value: null, numerator: formatValue(numerator), denominator: formatValue(denominator)}
-  return {value: formatValue(value), numerator: null, denominator: null}
+    return {value: null, numerator: formatIndicatorNumber(numerator), denominator: formatIndicatorNumber(denominator)}
+  return {value: formatIndicatorNumber(value), numerator: null, denominator: null}
 }
 
 export const isPercentageIndicator = (indicator: IndicatorTable): boolean =>
@@ -92,7 +92,7 @@ function findUnexpectedDecreases(
     const before = from?.[part] ?? Number.NaN
     const after = to?.[part] ?? Number.NaN
     if (!from || !to || !(after < before) || (part === 'value' && !isCumulative(indicator))) return []
-    const figures = {before: formatValue(before), value: formatValue(after)}
+    const figures = {before: formatIndicatorNumber(before), value: formatIndicatorNumber(after)}
     return [
       {key: 'agreement.doubt.fell', values: {number: indicator.number, ...figures, from: from.period, to: to.period}},
     ]
@@ -117,7 +117,7 @@ export function listImplausibleResultWarnings(
   if (input.notDue && stored?.score != null)
     return [{key: 'agreement.doubt.putOff', values: {number: indicator.number, score: formatScore(stored.score)}}]
   if (value === null || value === stored?.value || indicator.direction === 'yes-no') return []
-  const values = {number: indicator.number, value: formatValue(value)}
+  const values = {number: indicator.number, value: formatIndicatorNumber(value)}
   const usual = [0, 100 * indicatorValueScale, ...parseYearlyTargets(indicator)]
   if (isPercentageIndicator(indicator) && (value < Math.min(...usual) || value > Math.max(...usual)))
     return [{key: 'agreement.doubt.percentage', values}]
@@ -126,7 +126,7 @@ export function listImplausibleResultWarnings(
   if (!before?.value) return falls
   const size = Math.abs(value)
   const earlierSize = Math.abs(before.value)
-  const compared = {...values, before: formatValue(before.value), months: before.period}
+  const compared = {...values, before: formatIndicatorNumber(before.value), months: before.period}
   if (size >= earlierSize * typoFactor) return [{key: 'agreement.doubt.tenfold', values: compared}]
   return size * typoFactor <= earlierSize ? [{key: 'agreement.doubt.tenth', values: compared}] : falls
 }

@@ -21,15 +21,15 @@ import {
   overwriteIndicator,
 } from './indicator.store.ts'
 import {
+  sumIndicatorWeights,
   targetFieldNames,
   validateIndicatorTargets,
   validateSumRollUp,
   validateWeightLimit,
-  weightsTotal,
 } from './indicator.ts'
 import {buildMeasurementColumns, type MeasurementInput, validateMeasurement} from './measurement.fields.ts'
 import {listAgreementResults} from './result.store.ts'
-import {levelPoints} from './score.ts'
+import {levelPointsByScale} from './score.ts'
 
 /**
  * Finds the official responsible for an indicator by name within the province. Returns a field error if the name is
@@ -60,7 +60,7 @@ export async function validateIndicator(
   if (isNew && (await findExpectedLeaverIds(db, [owner.id], fiscalYearStart(agreement.fiscalYear))).size > 0)
     owner.problems.push({field: 'owner', message: {key: 'agreement.problem.ownerGone'}})
   return [
-    ...validateWeightLimit(weightsTotal(others) + (input.weight ?? 0), 'weight'),
+    ...validateWeightLimit(sumIndicatorWeights(others) + (input.weight ?? 0), 'weight'),
     ...validateIndicatorTargets(input, agreement.scale),
     ...owner.problems,
   ]
@@ -84,7 +84,7 @@ async function buildValidatedColumns(tx: Tx, draft: AgreementDraft, id: string |
 }
 
 const targetsOfInput = (input: IndicatorInput, scale: AgreementScale): number[] =>
-  targetFieldNames.slice(0, levelPoints[scale].length).flatMap((name) => input[name] ?? [])
+  targetFieldNames.slice(0, levelPointsByScale[scale].length).flatMap((name) => input[name] ?? [])
 
 /**
  * Adds an indicator to an agreement's draft.
@@ -141,7 +141,8 @@ export async function setIndicatorMeasurement(
 }
 
 /** Sets only a draft indicator's roll-up method, which the user chooses when cascading the indicator. */
-export const setRollUp = (tx: Tx, row: IndicatorTable, rollUp: RollUpMethod) => updateDraftIndicator(tx, row, {rollUp})
+export const setIndicatorRollUpMethod = (tx: Tx, row: IndicatorTable, rollUp: RollUpMethod) =>
+  updateDraftIndicator(tx, row, {rollUp})
 
 export async function updateDraftIndicator(
   tx: Tx,
@@ -224,7 +225,7 @@ export async function setIndicatorWeights(
     const weight = weights.get(row.id) ?? row.weight
     return weight === row.weight ? row : {...row, weight, version: row.version + 1}
   })
-  const problem = validateWeightsTotal(rows, weightsTotal(rows))
+  const problem = validateWeightsTotal(rows, sumIndicatorWeights(rows))
   if (problem) throw invalid([problem])
   await saveDraftIndicators(tx, draft, rows)
   const formatWeights = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')

@@ -1,16 +1,16 @@
 // The fields of an indicator, and those of its result for a period.
 import {field, type VersionedInput} from '#web'
 import {choice, optionalYesNo} from '#web/fields'
-import {fullWeight, indicatorValueScale, valuePlaces, weightPlaces} from '../decimal.ts'
+import {fullWeight, indicatorValueDecimalPlaces, indicatorValueScale, weightDecimalPlaces} from '../decimal.ts'
 import {optionalDecimal, requiredDecimal} from '../decimal-field.ts'
 import type {IndicatorTable} from '../tables.ts'
 import type {ResultCalculationBasis} from './figures.ts'
 import {indicatorDirections} from './indicator.ts'
 import type {IndicatorFraction} from './measurement.ts'
 
-export const weightSchema = requiredDecimal({places: weightPlaces, min: 1, max: fullWeight})
+export const weightSchema = requiredDecimal({places: weightDecimalPlaces, min: 1, max: fullWeight})
 
-const valueSchema = optionalDecimal({places: valuePlaces})
+const valueSchema = optionalDecimal({places: indicatorValueDecimalPlaces})
 
 /** The field for one level's target. Its label is set by the form, because it depends on the agreement's scale. */
 const target = field.custom({kind: 'text', optional: true, width: 'figure'}, valueSchema)
@@ -43,7 +43,7 @@ export const indicatorFields = {
 }
 export type IndicatorInput = VersionedInput<typeof indicatorFields>
 
-const yesNoValueField = field.parsedBy(
+const yesNoValueField = field.withSchema(
   field.radios(['yes', 'no'], 'layout', {optional: true}),
   optionalYesNo().transform((yes) => (yes === null ? null : yes ? indicatorValueScale : 0)),
 )
@@ -57,7 +57,7 @@ const numericValueField = (measure: string) =>
 const fractionPartField = (name: string, values: Record<string, string>, min: number) =>
   field.custom(
     {kind: 'text', label: `agreement.field.${name}Of`, values, optional: true, width: 'medium', max: 40},
-    optionalDecimal({places: valuePlaces, min}),
+    optionalDecimal({places: indicatorValueDecimalPlaces, min}),
   )
 
 export const fractionFields = ({numerator, denominator}: Pick<IndicatorFraction, 'numerator' | 'denominator'>) => ({

@@ -11,7 +11,7 @@ import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
 import {agreementCorrection} from '../agreement/from-paper.actions.ts'
 import {loadAgreementWithDraft, loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
-import {formatValue, formatWeight, fullWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatWeight, fullWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {loadIndicatorBaselines} from './baseline.store.ts'
 import {
@@ -28,16 +28,16 @@ import {
 } from './indicator.actions.ts'
 import {indicatorFields, weightSchema} from './indicator.fields.ts'
 import {loadIndicatorOwnerNames} from './indicator.store.ts'
-import {targetFieldNames, weightsTotal} from './indicator.ts'
+import {sumIndicatorWeights, targetFieldNames} from './indicator.ts'
 import {
   buildMeasurementFormValues,
+  buildPeriodTargetFields,
+  getPeriodTargetFieldName,
   measurementFields,
-  periodTargetName,
-  periodTargetRows,
   validateMeasurement,
 } from './measurement.fields.ts'
 import {fullYearPeriod, parseYearlyTargets} from './measurement.ts'
-import {levelPoints} from './score.ts'
+import {levelPointsByScale} from './score.ts'
 
 const agreementRoutePattern = agreementPath(':id')
 
@@ -67,7 +67,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     load: draftOf,
     ...indicatorForm,
     values({draft}) {
-      const left = fullWeight - weightsTotal(draft.indicators)
+      const left = fullWeight - sumIndicatorWeights(draft.indicators)
       return {weight: left > 0 ? formatWeight(left) : '', direction: 'rising'}
     },
     model: async (_, {page}) => ({...(await page()), removal: null}),
@@ -84,7 +84,9 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     values: async ({row}) => ({
       ...row,
       weight: formatWeight(row.weight),
-      ...Object.fromEntries(parseYearlyTargets(row).map((target, at) => [targetFieldNames[at], formatValue(target)])),
+      ...Object.fromEntries(
+        parseYearlyTargets(row).map((target, at) => [targetFieldNames[at], formatIndicatorNumber(target)]),
+      ),
       owner: (await loadIndicatorOwnerNames(deps.db, [row])).get(row.ownerOfficialId ?? ''),
     }),
     version: ({row}) => row.version,
@@ -109,17 +111,17 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
       if (row.direction === 'yes-no') throw conflict('agreement.problem.notMeasured')
     },
     fields: measurementFields,
-    adapt: ({draft}) => ({targets: periodTargetRows(listInterimPeriods(draft), draft.agreement.scale)}),
+    adapt: ({draft}) => ({targets: buildPeriodTargetFields(listInterimPeriods(draft), draft.agreement.scale)}),
     values: ({row}) => buildMeasurementFormValues(row),
     version: ({row}) => row.version,
     lead: ({row}, t) => ({name: row.name, targets: formatIndicatorTargets(row, t)}),
     view: 'performance/indicator/measurement',
     async model({draft}, shown) {
       const page = await shown.page()
-      const levels = levelPoints[draft.agreement.scale]
+      const levels = levelPointsByScale[draft.agreement.scale]
       const periods = listInterimPeriods(draft).map((months) => ({
         months,
-        targets: levels.map((_, level) => page.form.fields[periodTargetName(months, level)]),
+        targets: levels.map((_, level) => page.form.fields[getPeriodTargetFieldName(months, level)]),
       }))
       return {...page, periods}
     },
@@ -146,7 +148,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     page: ({draft}) => ({hidden: [{name: 'seen', value: buildWeightsVersionToken(draft.indicators)}]}),
     check({weights = []}, {draft}) {
       const problem =
-        weights.every(({weight}) => weight) && validateWeightsTotal(draft.indicators, weightsTotal(weights))
+        weights.every(({weight}) => weight) && validateWeightsTotal(draft.indicators, sumIndicatorWeights(weights))
       return problem ? [problem] : []
     },
     run: (tx, {agreement}, {weights, seen}) =>
@@ -166,7 +168,7 @@ const targetWidgets = ({agreement: {scale}}: OfAgreement) =>
   Object.fromEntries(
     targetFieldNames.map((name, at) => [
       name,
-      at < levelPoints[scale].length ? {label: `agreement.target.${scale}.${at + 1}`} : null,
+      at < levelPointsByScale[scale].length ? {label: `agreement.target.${scale}.${at + 1}`} : null,
     ]),
   )
 

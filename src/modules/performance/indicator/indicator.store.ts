@@ -6,7 +6,7 @@ import {agreementSubject} from '../agreement/agreement.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
 import {formatWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {fractionText, periodTargetsText} from './measurement.ts'
+import {describeIndicatorFormula, describePeriodTargets} from './measurement.ts'
 
 /**
  * Defines how indicators appear in audit trail events. Do not write rows with this object: use `saveDraftIndicators`,
@@ -21,8 +21,8 @@ export const indicatorEvents = withEvents('indicator', {
   say: {
     weight: formatWeight,
     targets: (_, row) => formatIndicatorTargets(row, translator('th')),
-    periodTargets: (_, row) => periodTargetsText(row, translator('th')),
-    fraction: (_, row) => fractionText(row, translator('th')),
+    periodTargets: (_, row) => describePeriodTargets(row, translator('th')),
+    fraction: (_, row) => describeIndicatorFormula(row, translator('th')),
   },
   // These columns are not logged: the position in the list, the parent (which the cascade event covers) and the link to
   // last year's baseline.
@@ -93,7 +93,7 @@ export const listUnitIndicatorOwners = (db: Reader, unitId: string) =>
     .where('agreement.unitId', '=', unitId)
     .execute()
 
-export async function indicatorNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadIndicatorNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db.selectFrom('indicator').select(['id', 'name']).where('id', 'in', ids).execute()
   return new Map(rows.map(({id, name}) => [id, name]))
 }

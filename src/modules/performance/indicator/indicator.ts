@@ -1,12 +1,12 @@
 // An indicator (ตัวชี้วัด): what is measured, its weight, and a target for each level of the agreement's scale.
 
 import type {Problem} from '#lib'
-import {formatValue, formatWeight, fullWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatWeight, fullWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorDirection, IndicatorTable} from '../tables.ts'
 import {isPercentageIndicator} from './figures.ts'
 import {parsePeriodTargets, parseYearlyTargets} from './measurement.ts'
-import {levelPoints} from './score.ts'
+import {levelPointsByScale} from './score.ts'
 
 export const indicatorDirections = ['rising', 'falling', 'yes-no'] as const satisfies IndicatorDirection[]
 
@@ -26,7 +26,7 @@ export const isIndicatorDropped = ({weight}: Pick<IndicatorTable, 'weight'>): bo
 
 /** Whether the indicator has everything it needs to be scored. */
 export const hasTargets = (row: Pick<IndicatorTable, 'direction' | 'targets'>, scale: AgreementScale): boolean =>
-  row.direction === 'yes-no' || parseYearlyTargets(row).length === levelPoints[scale].length
+  row.direction === 'yes-no' || parseYearlyTargets(row).length === levelPointsByScale[scale].length
 
 const buildProblem = (field: string, key: string, values?: Record<string, string | number>): Problem => ({
   field,
@@ -39,7 +39,7 @@ const buildProblem = (field: string, key: string, values?: Record<string, string
  */
 export function validateIndicatorTargets(input: Targets, scale: AgreementScale): Problem[] {
   if (!input.direction) return []
-  const levels = levelPoints[scale].length
+  const levels = levelPointsByScale[scale].length
   const typed = targetFieldNames.map((name) => input[name] ?? null)
   const some = typed.some((each) => each !== null)
   return targetFieldNames.flatMap((name, place): Problem[] => {
@@ -53,11 +53,15 @@ export function validateIndicatorTargets(input: Targets, scale: AgreementScale):
     const further = input.direction === 'falling' ? value < before : value > before
     return further
       ? []
-      : [buildProblem(name, input.direction === 'falling' ? 'notFalling' : 'notRising', {before: formatValue(before)})]
+      : [
+          buildProblem(name, input.direction === 'falling' ? 'notFalling' : 'notRising', {
+            before: formatIndicatorNumber(before),
+          }),
+        ]
   })
 }
 
-export const weightsTotal = (rows: readonly Pick<IndicatorTable, 'weight'>[]): number =>
+export const sumIndicatorWeights = (rows: readonly Pick<IndicatorTable, 'weight'>[]): number =>
   rows.reduce((sum, {weight}) => sum + weight, 0)
 
 /** Validates that the total weight of an agreement's indicators does not exceed 100%. */
@@ -93,7 +97,7 @@ export function validateIndicatorsForSigning(
 ): (Problem & {id: string | null})[] {
   const counted = rows.filter((row) => !isIndicatorDropped(row))
   if (counted.length === 0) return [{...buildProblem('', 'noIndicators'), id: null}]
-  const total = weightsTotal(counted)
+  const total = sumIndicatorWeights(counted)
   return [
     ...(total === fullWeight ? [] : [{...buildProblem('', 'notWhole', {total: formatWeight(total)}), id: null}]),
     ...counted

@@ -3,23 +3,23 @@
 import type {Problem} from '#lib'
 import {field, type VersionedInput} from '#web'
 import {rollUpMethods} from '../cascade/roll-up.ts'
-import {formatValue} from '../decimal.ts'
+import {formatIndicatorNumber} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {indicatorFields} from './indicator.fields.ts'
 import {targetFieldNames, validateIndicatorTargets} from './indicator.ts'
 import {fractionMultipliers, parseIndicatorFraction, parsePeriodTargets, serialisePeriodTargets} from './measurement.ts'
-import {levelPoints} from './score.ts'
+import {levelPointsByScale} from './score.ts'
 
 /** A row's key is the months of a period and the level, as in `6-1`. */
 const buildRowKey = (period: number | string, level: number): string => `${period}-${level + 1}`
 
-export const periodTargetName = (period: number | string, level: number): string =>
+export const getPeriodTargetFieldName = (period: number | string, level: number): string =>
   `target-${buildRowKey(period, level)}`
 
-export const periodTargetRows = (periods: readonly number[], scale: AgreementScale) =>
+export const buildPeriodTargetFields = (periods: readonly number[], scale: AgreementScale) =>
   field.rows({
-    keys: periods.flatMap((period) => levelPoints[scale].map((_, level) => buildRowKey(period, level))),
+    keys: periods.flatMap((period) => levelPointsByScale[scale].map((_, level) => buildRowKey(period, level))),
     nameOf: (_, key) => `target-${key}`,
     fieldsOf(key) {
       const [months = '', level = ''] = key.split('-')
@@ -30,7 +30,7 @@ export const periodTargetRows = (periods: readonly number[], scale: AgreementSca
 
 export const measurementFields = {
   prorated: field.checkbox({help: 'agreement.field.proratedHelp'}),
-  targets: periodTargetRows([], '1-5'),
+  targets: buildPeriodTargetFields([], '1-5'),
   numeratorName: field.text(255, {optional: true, help: 'agreement.field.numeratorNameHelp'}),
   denominatorName: field.text(255, {optional: true, help: 'agreement.field.denominatorNameHelp'}),
   multiplier: field.radios(fractionMultipliers, 'agreement.multiplier', {optional: true}),
@@ -53,7 +53,7 @@ export function validateMeasurement(
   const inTargets = byPeriod(input.targets ?? []).flatMap(([period, levels]) => {
     const typed = Object.fromEntries(levels.map(({target}, level) => [targetFieldNames[level], target]))
     return validateIndicatorTargets({direction: row.direction, ...typed}, scale).map(({field: name, message}) => ({
-      field: periodTargetName(period, targetFieldNames.indexOf(name as never)),
+      field: getPeriodTargetFieldName(period, targetFieldNames.indexOf(name as never)),
       message,
     }))
   })
@@ -81,7 +81,7 @@ export function buildMeasurementFormValues(row: IndicatorTable) {
   const {prorated, own} = parsePeriodTargets(row)
   const {numerator, denominator, multiplier = 100} = parseIndicatorFraction(row) ?? {}
   const targets = Object.entries(own).flatMap(([period, levels]) =>
-    levels.map((target, level) => [periodTargetName(period, level), formatValue(target)]),
+    levels.map((target, level) => [getPeriodTargetFieldName(period, level), formatIndicatorNumber(target)]),
   )
   const formula = {numeratorName: numerator, denominatorName: denominator, multiplier}
   return {prorated, ...Object.fromEntries(targets), ...formula, rollUp: row.rollUp}

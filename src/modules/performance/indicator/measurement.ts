@@ -1,7 +1,7 @@
 // How an indicator is measured in each period: the targets that hold then, and the fraction that gives its result.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
-import {divideBigIntRounded, formatValue, indicatorValueScale, multiplyDivideRounded} from '../decimal.ts'
+import {divideBigIntRounded, formatIndicatorNumber, indicatorValueScale, multiplyDivideRounded} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 /** The period of a whole year, in months. */
@@ -86,7 +86,7 @@ export const calculateFractionValue = (
 ): number =>
   divideToTargetPrecision(row, BigInt(numerator) * BigInt(multiplier * indicatorValueScale), BigInt(denominator))
 
-const joinTargets = (targets: readonly number[]): string => targets.map(formatValue).join(' / ')
+const joinTargets = (targets: readonly number[]): string => targets.map(formatIndicatorNumber).join(' / ')
 
 /** Formats a period's targets, with a note if they are the full-year targets. */
 export function formatTargetsForPeriod(row: IndicatorTargetColumns, period: number, t: Translate): string {
@@ -96,7 +96,7 @@ export function formatTargetsForPeriod(row: IndicatorTargetColumns, period: numb
 }
 
 /** Describes an indicator's period targets. Returns an empty string if every period uses the yearly targets. */
-export function periodTargetsText(row: IndicatorTargetColumns, t: Translate): string {
+export function describePeriodTargets(row: IndicatorTargetColumns, t: Translate): string {
   const {prorated, own} = parsePeriodTargets(row)
   return [
     ...Object.entries(own).map(([months, targets]) =>
@@ -107,7 +107,7 @@ export function periodTargetsText(row: IndicatorTargetColumns, t: Translate): st
 }
 
 /** Describes an indicator's formula. Returns an empty string if the result is not a fraction. */
-export function fractionText(row: Pick<IndicatorTable, 'direction' | 'fraction'>, t: Translate): string {
+export function describeIndicatorFormula(row: Pick<IndicatorTable, 'direction' | 'fraction'>, t: Translate): string {
   const fraction = parseIndicatorFraction(row)
   return fraction ? t('agreement.measurement.formula', fraction) : ''
 }
@@ -116,7 +116,7 @@ export function fractionText(row: Pick<IndicatorTable, 'direction' | 'fraction'>
  * Describes how an indicator's result is rolled up from lower agreements. Returns an empty string if it is not rolled
  * up.
  */
-export const rollUpText = ({direction, rollUp}: IndicatorTable, t: Translate): string =>
+export const describeRollUpMethod = ({direction, rollUp}: IndicatorTable, t: Translate): string =>
   rollUp === null || direction === 'yes-no' ? '' : t(`agreement.rolledUp.${rollUp}`)
 
 /**
@@ -127,8 +127,9 @@ export const formatManualEntryNote = (
   row: IndicatorTable,
   result: IndicatorResultTable | undefined,
   t: Translate,
-): string => (rollUpText(row, t) && result?.value != null && !result.rollUp ? t('agreement.measurement.typed') : '')
+): string =>
+  describeRollUpMethod(row, t) && result?.value != null && !result.rollUp ? t('agreement.measurement.typed') : ''
 
 /** Describes an indicator's period targets, formula and roll-up method, with one line for each that is set. */
-export const measurementLines = (row: IndicatorTable, t: Translate): string[] =>
-  [periodTargetsText(row, t), fractionText(row, t), rollUpText(row, t)].filter(Boolean)
+export const describeIndicatorMeasurement = (row: IndicatorTable, t: Translate): string[] =>
+  [describePeriodTargets(row, t), describeIndicatorFormula(row, t), describeRollUpMethod(row, t)].filter(Boolean)

@@ -1,26 +1,31 @@
 import {can} from '#core'
 import type {FileView} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type Column, fact, listPage, type PageReader, type PersonalReader, pageHead} from '#web'
+import {type Column, fact, listPage, type PageReader, type PageReaderWithActor, pageHead} from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {isAgreementInForce} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
-import {agreementTabs} from '../dashboard/year-context.ts'
-import {formatValue, formatWeight} from '../decimal.ts'
+import {buildAgreementYearTabs} from '../dashboard/year-context.ts'
+import {formatIndicatorNumber, formatWeight} from '../decimal.ts'
 import {resultGridPath} from '../report/grid.ts'
 import type {OutdatedReport} from '../report/outdated.ts'
-import {getReportProgress, hasReportingPeriodBegun, type IndicatorProgress, reportBadge} from '../report/report.ts'
-import {describeUnreflectedSources} from '../report/sources.ts'
+import {
+  buildAgreementReportBadge,
+  getReportProgress,
+  hasReportingPeriodBegun,
+  type IndicatorProgress,
+} from '../report/report.ts'
+import {describeReportRollUpOmissions} from '../report/sources.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {withAssessedFigures} from './assessment.ts'
 import {
+  describeIndicatorFormula,
+  describePeriodTargets,
+  describeRollUpMethod,
   formatManualEntryNote,
   formatTargetsForPeriod,
-  fractionText,
-  periodTargetsText,
-  rollUpText,
 } from './measurement.ts'
 import {canReportIndicator} from './result.actions.ts'
 import {indicatorPath, indicatorResultPath, indicatorsPath} from './result.ts'
@@ -66,7 +71,7 @@ export const formatResultWithUnit = (
   if (score === null) return t('agreement.field.notDue')
   if (value === null) return t('agreement.noData')
   if (direction === 'yes-no') return t(value > 0 ? 'layout.yes' : 'layout.no')
-  return t('agreement.valueOf', {value: formatValue(value), measure})
+  return t('agreement.valueOf', {value: formatIndicatorNumber(value), measure})
 }
 
 /** HR's assessment as it is shown beside the reported result; null if HR has accepted that result. */
@@ -87,9 +92,11 @@ export function describeResultCalculation(row: IndicatorProgress, t: PageReader[
   if (!row.result) return null
   const {numerator, denominator, rollUp} = row.result
   const parts =
-    numerator === null || denominator === null ? null : `${formatValue(numerator)} ÷ ${formatValue(denominator)}`
+    numerator === null || denominator === null
+      ? null
+      : `${formatIndicatorNumber(numerator)} ÷ ${formatIndicatorNumber(denominator)}`
   const method = rollUp ? t(`agreement.rolledUp.${rollUp}`) : formatManualEntryNote(row.indicator, row.result, t)
-  const remarks = describeUnreflectedSources('remark', row).map(({key, values}) => t(key, values))
+  const remarks = describeReportRollUpOmissions('remark', row).map(({key, values}) => t(key, values))
   return [parts, method, ...remarks].filter(Boolean).join(' · ') || null
 }
 
@@ -118,7 +125,7 @@ export function indicatorPage(read: IndicatorPageData, reader: PageReader) {
       return {
         name: t('agreement.months', {months: report.period}),
         endsOn: report.endsOn,
-        badge: reportBadge(report, reader.today, t, Boolean(change)),
+        badge: buildAgreementReportBadge(report, reader.today, t, Boolean(change)),
         outdated: change ? t(change.key, change.values) : null,
         targets: formatTargetsForPeriod(indicator, report.period, t),
         value: result ? formatResultWithUnit(indicator, result, t) : null,
@@ -143,9 +150,9 @@ export function indicatorPage(read: IndicatorPageData, reader: PageReader) {
       fact(t('agreement.field.evidence'), indicator.evidence),
       fact(t('agreement.field.owner'), owner),
       ...[
-        fact(t('agreement.field.periodTargets'), periodTargetsText(indicator, t)),
-        fact(t('agreement.field.fraction'), fractionText(indicator, t)),
-        fact(t('agreement.field.combining'), rollUpText(indicator, t)),
+        fact(t('agreement.field.periodTargets'), describePeriodTargets(indicator, t)),
+        fact(t('agreement.field.fraction'), describeIndicatorFormula(indicator, t)),
+        fact(t('agreement.field.combining'), describeRollUpMethod(indicator, t)),
       ].filter(({value}) => value),
     ],
   }
@@ -159,11 +166,11 @@ type OwnedIndicatorRow = IndicatorTable & {
 }
 
 /** Builds the page `/indicators`, which lists the indicators that the user is responsible for. */
-export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, today, t}: PersonalReader) {
+export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, today, t}: PageReaderWithActor) {
   const place = {
     ...pageHead(t('agreement.own.title')),
     lead: t('agreement.own.lead', {count: rows.length}),
-    ...agreementTabs('own', {actor, year: fiscalYearOf(today), t}),
+    ...buildAgreementYearTabs('own', {actor, year: fiscalYearOf(today), t}),
     empty: {why: t('agreement.own.none'), todo: t('agreement.own.noneTodo'), action: null},
   }
   const items = rows.map((row) => ({

@@ -22,7 +22,7 @@ import {findVisibleIndicator, listOwnedIndicators, loadIndicatorOwnerNames} from
 import {parseIndicatorFraction} from './measurement.ts'
 import {canReportIndicator, recordIndicatorResult} from './result.actions.ts'
 import {buildResultFormHeader, formatResultWithUnit, indicatorPage, ownIndicatorsPage} from './result.page.ts'
-import {resultsOfIndicator} from './result.store.ts'
+import {listResultsOfIndicator} from './result.store.ts'
 import {indicatorPath, indicatorResultPath, indicatorResultSubject, indicatorsPath} from './result.ts'
 
 export function indicatorResultRoutes(router: Routes, deps: Deps): void {
@@ -48,7 +48,7 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
       const {indicator, agreement} = await loadRequestedIndicator(ctx, deps)
       if (!canReportIndicator(ctx.state.caller.ability, agreement, indicator)) throw forbidden()
       const period = Number(ctx.params.period)
-      const results = await resultsOfIndicator(deps.db, indicator.id)
+      const results = await listResultsOfIndicator(deps.db, indicator.id)
       const result = results.find((row) => row.period === period)
       const {rows} = await loadResultGrid(deps.db, agreement, Number.isInteger(period) ? period : 0)
       const mayWait = rows.some((row) => row.indicator.id === indicator.id && row.mayWait && !isRollUpMandatory(row))
@@ -123,7 +123,7 @@ function assessmentRoute(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
     const {indicator, agreement} = await loadRequestedIndicator(ctx, deps)
     if (!can(ctx.state.caller.ability, 'verify', 'Agreement', agreement)) throw forbidden()
-    const results = await resultsOfIndicator(deps.db, indicator.id)
+    const results = await listResultsOfIndicator(deps.db, indicator.id)
     const result = results.find(({period}) => String(period) === ctx.params.period)
     if (!result) throw notFound()
     return {indicator, agreement, results, result}
@@ -177,7 +177,7 @@ async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
   const {indicator, agreement} = await loadRequestedIndicator(ctx, deps)
   const reader = getPageReader(ctx, deps)
   const reports = await listAgreementReports(deps.db, agreement.id)
-  const all = await resultsOfIndicator(deps.db, indicator.id)
+  const all = await listResultsOfIndicator(deps.db, indicator.id)
   const results = canReportIndicator(reader.ability, agreement, indicator) ? all : filterSubmittedResults(all, reports)
   const data = {
     indicator,

@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {agreementSubject} from '../agreement/agreement.ts'
-import {formatScore, formatValue} from '../decimal.ts'
+import {formatIndicatorNumber, formatScore} from '../decimal.ts'
 import type {IndicatorResultTable} from '../tables.ts'
 import {visibleIndicatorIds} from './indicator.store.ts'
 
@@ -10,11 +10,11 @@ export const indicatorResultWriter = withEvents('indicatorResult', {
   event: 'performance.agreement',
   as: {value: 'result'},
   say: {
-    value: formatValue,
-    numerator: formatValue,
-    denominator: formatValue,
+    value: formatIndicatorNumber,
+    numerator: formatIndicatorNumber,
+    denominator: formatIndicatorNumber,
     score: formatScore,
-    assessedValue: formatValue,
+    assessedValue: formatIndicatorNumber,
     assessedScore: formatScore,
   },
   // These columns are not logged. The event records the indicator's name, and stores the note or HR's reason as its own
@@ -32,7 +32,7 @@ export const listAgreementResults = (db: Reader, agreementId: string): Promise<I
     .orderBy('id')
     .execute()
 
-export const resultsOfIndicator = (db: Reader, indicatorId: string): Promise<IndicatorResultTable[]> =>
+export const listResultsOfIndicator = (db: Reader, indicatorId: string): Promise<IndicatorResultTable[]> =>
   db.selectFrom('indicatorResult').selectAll().where('indicatorId', '=', indicatorId).orderBy('period').execute()
 
 /**

@@ -5,13 +5,13 @@ import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorDirection} from '../tables.ts'
 
 /** The points of each level, the lowest first, in hundred-thousandths. */
-export const levelPoints: Readonly<Record<AgreementScale, readonly number[]>> = {
+export const levelPointsByScale: Readonly<Record<AgreementScale, readonly number[]>> = {
   '1-5': [1, 2, 3, 4, 5].map((points) => points * scoreUnitsPerPoint),
   '50-75-100': [50, 75, 100].map((points) => points * scoreUnitsPerPoint),
 }
 
-export const lowestScore = (scale: AgreementScale): number => levelPoints[scale][0] ?? 0
-export const highestScore = (scale: AgreementScale): number => levelPoints[scale].at(-1) ?? 0
+export const lowestScore = (scale: AgreementScale): number => levelPointsByScale[scale][0] ?? 0
+export const highestScore = (scale: AgreementScale): number => levelPointsByScale[scale].at(-1) ?? 0
 
 /** What a score is calculated from. `targets` (the lowest level first) and `value` are in ten-thousandths. */
 export type IndicatorScoreInput = {
@@ -23,7 +23,7 @@ export type IndicatorScoreInput = {
 
 /** The score in hundred-thousandths of a point. Without data it is the lowest of the scale. */
 export function calculateIndicatorScore({scale, direction, targets, value}: IndicatorScoreInput): number {
-  const points = levelPoints[scale]
+  const points = levelPointsByScale[scale]
   if (value === null) return lowestScore(scale)
   if (direction === 'yes-no') return value > 0 ? highestScore(scale) : lowestScore(scale)
   const towards = direction === 'falling' ? -1 : 1
@@ -42,9 +42,9 @@ export function calculateIndicatorScore({scale, direction, targets, value}: Indi
  * target.
  */
 export function convertTargetsToScale(targets: readonly number[], from: AgreementScale, to: AgreementScale): number[] {
-  if (targets.length !== levelPoints[from].length) return []
-  const steps = levelPoints[to].length - 1
-  return levelPoints[to].map((_, level) => {
+  if (targets.length !== levelPointsByScale[from].length) return []
+  const steps = levelPointsByScale[to].length - 1
+  return levelPointsByScale[to].map((_, level) => {
     const place = level * (targets.length - 1)
     const low = targets[Math.floor(place / steps)] ?? 0
     const high = targets[Math.floor(place / steps) + 1] ?? low

@@ -8,8 +8,8 @@ import {
   buildRecordingContext,
   isSamePerson,
   markFromPaper,
-  type PaperAct,
-  type PaperActTarget,
+  type OnPaperHandler,
+  type PaperEntryTarget,
   type RecordingContext,
   type ScannedPaper,
 } from '#services/from-paper'
@@ -20,7 +20,7 @@ import {deleteAppraisalReviews, listAppraisalShares} from '../appraisal/appraisa
 import {appraisalResultSubject, isImportedAppraisal} from '../appraisal/appraisal.ts'
 import {addResultsToPersonnelFiles, removeResultFromPersonnelFile} from '../appraisal/file-results.actions.ts'
 import {deleteAppraisalShares, listFullyReleasedOpenRounds, listRoundAppraisals} from '../appraisal/forms.store.ts'
-import {buildAppraisalTerms} from '../appraisal/new-form.ts'
+import {buildAppraisalPositionAndWeights} from '../appraisal/new-form.ts'
 import {appraisalForms, appraisalResultEntity, appraisalShares} from '../appraisal/records.store.ts'
 import {findGradeForScore} from '../appraisal/score.ts'
 import {formatAppraisalScore} from '../appraisal/share-card.page.ts'
@@ -62,7 +62,7 @@ export function assertRoundAcceptsScores(round: AppraisalRoundTable, today: Day)
   if (why) throw conflict(why)
 }
 
-export async function scoresIntake(
+export async function createAppraisalScoreImportHandler(
   {db, clock}: Deps,
   {ability}: Caller,
   {id = ''}: ImportParameters,
@@ -122,7 +122,7 @@ const noSuperiors = {
  */
 async function loadScoresSigningPolicy(
   typing: RecordingContext,
-  on: PaperActTarget,
+  on: PaperEntryTarget,
   scored: {officialId: string; score: number | null}[],
 ) {
   const scores = new Map(scored.map(({officialId, score}) => [officialId, score]))
@@ -258,7 +258,8 @@ async function recordResults(
         changes,
         'recorded-from-paper',
       )
-    } else if (person) added.push({...buildAppraisalTerms(round, person), ...result, unitId: person.unitId})
+    } else if (person)
+      added.push({...buildAppraisalPositionAndWeights(round, person), ...result, unitId: person.unitId})
   }
   await deleteAppraisalShares(tx.db, dropped)
   if (added.length > 0) await appraisalResultEntity.addAll(tx, added, 'recorded-from-paper')
@@ -296,7 +297,7 @@ export async function withdrawImportedScore(tx: Tx, {id, roundId}: {id: string; 
   await syncAppraisalRoundState(tx, round, 'scores-corrected')
 }
 
-export const appraisalScoresPaperAct: PaperAct = {
+export const appraisalScoresOnPaperHandler: OnPaperHandler = {
   label: 'paperScores.act',
   subject: roundSubject,
   power: async (typing, on) =>

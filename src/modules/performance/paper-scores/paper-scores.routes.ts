@@ -3,7 +3,7 @@
 import {assertUnchanged, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {decodeRowPosition, type ParsedTable} from '#lib/tables'
-import {offerSigners, paperFields} from '#services/from-paper'
+import {createSignerSuggestions, paperFields} from '#services/from-paper'
 import {
   addRowNote,
   buildImportFormOptions,
@@ -23,7 +23,7 @@ import {loadRequestedAppraisal} from '../appraisal/appraisal-form.routes.ts'
 import {formatAppraisalScore} from '../appraisal/share-card.page.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {appraisalRounds} from '../round/round.store.ts'
-import {appraisalsCrumb, roundName, roundPath} from '../round/round.ts'
+import {appraisalsCrumb, formatAppraisalRoundName, roundPath} from '../round/round.ts'
 import {listScoreScaleWarnings} from '../score-column.ts'
 import {assertRoundAcceptsScores, importAppraisalScores, withdrawImportedScore} from './paper-scores.actions.ts'
 import {
@@ -60,7 +60,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<AppraisalRoundTable>(router, deps, {
     messages: 'paperScores',
     load: editable,
-    above: (round, t) => [appraisalsCrumb(t), {label: roundName(round, {t}), href: roundPath(round.id)}],
+    above: (round, t) => [appraisalsCrumb(t), {label: formatAppraisalRoundName(round, {t}), href: roundPath(round.id)}],
   })
   form('upload', {
     path: paperScoresPath(':id'),
@@ -101,7 +101,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       signer: field.text(200, {label: 'paperRecord.field.signer', optional: true}),
     },
     async widgets(row, t, ctx) {
-      const {signer} = await offerSigners(deps, 'appraisal-scores')(row, t, ctx)
+      const {signer} = await createSignerSuggestions(deps, 'appraisal-scores')(row, t, ctx)
       // No signer is preselected, because a list of scores need not be signed.
       return {signer: {...signer, initial: undefined}}
     },

@@ -2,8 +2,8 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {buildPeriodImportTarget, type TableForm} from '#lib/tables'
-import {agencyTarget, personColumns} from '#modules/personnel'
+import {buildPeriodImportTarget, type ImportTableDefinition} from '#lib/tables'
+import {loadExpectedImportAgency, personColumns} from '#modules/personnel'
 import type {ColumnProblem} from '#services/imports'
 import type {AppraisalRoundTable, AppraisalTable} from '../appraisal/tables.ts'
 import {roundPath} from '../round/round.ts'
@@ -13,7 +13,7 @@ export const paperScoresPath = (roundId: string): string => `${roundPath(roundId
 
 export const maxScoreImportRows = 5000
 
-export const scoreImportFormat: TableForm = {
+export const scoreImportFormat: ImportTableDefinition = {
   name: 'appraisal-scores',
   people: true,
   maxRows: maxScoreImportRows,
@@ -23,9 +23,9 @@ export const scoreImportFormat: TableForm = {
 export const buildScoreImportFormat = async (
   db: Reader,
   {startsOn, endsOn, unitId}: AppraisalRoundTable,
-): Promise<TableForm> => ({
+): Promise<ImportTableDefinition> => ({
   ...scoreImportFormat,
-  target: {...buildPeriodImportTarget(startsOn, endsOn), agency: await agencyTarget(db, unitId)},
+  target: {...buildPeriodImportTarget(startsOn, endsOn), agency: await loadExpectedImportAgency(db, unitId)},
 })
 
 type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}

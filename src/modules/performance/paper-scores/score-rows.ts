@@ -2,10 +2,10 @@
 import {type Ability, can, type Reader} from '#core'
 import type {Keys, Problem} from '#lib'
 import type {ParsedTable} from '#lib/tables'
-import {nameInRow, officialFinder, provinceOfUnit} from '#modules/personnel'
+import {createImportRowOfficialFinder, joinImportRowName, provinceOfUnit} from '#modules/personnel'
 import {collectColumnProblems} from '#services/imports'
 import {field} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {appraisalSubject, isScoredAndReleased} from '../appraisal/appraisal.ts'
 import {
   listOfficialsToAppraise,
@@ -16,18 +16,18 @@ import {
 import {listRoundUnitIds, loadAppraisalHierarchy} from '../appraisal/hierarchy.store.ts'
 import {findGradeForScore} from '../appraisal/score.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {fullWeight, weightPlaces} from '../decimal.ts'
+import {fullWeight, weightDecimalPlaces} from '../decimal.ts'
 import {requiredDecimal} from '../decimal-field.ts'
 import {normaliseImportText, parseRowWithFields} from '../import/read-rows.ts'
-import {unitsWithOwnRound} from '../round/round.store.ts'
+import {listUnitIdsWithOwnRound} from '../round/round.store.ts'
 import {parseRatingBands} from '../round/round.ts'
 import {type ScoreImportRow, scoreImportFormat} from './paper-scores.ts'
 
 const scoreFields = {
-  score: field.custom({kind: 'number'}, requiredDecimal({places: weightPlaces, min: 0, max: fullWeight})),
+  score: field.custom({kind: 'number'}, requiredDecimal({places: weightDecimalPlaces, min: 0, max: fullWeight})),
 }
 
-const buildProblem = (at: string, key: string, values = {}) => problemAt(at, `paperScores.problem.${key}`, values)
+const buildProblem = (at: string, key: string, values = {}) => buildFieldError(at, `paperScores.problem.${key}`, values)
 
 type Bands = Parameters<typeof findGradeForScore>[1]
 
@@ -49,7 +49,7 @@ export type ScoreImportContext = Awaited<ReturnType<typeof loadScoreImportContex
  */
 export async function loadScoreImportContext({db, ability}: ReadContext, round: AppraisalRoundTable) {
   const hierarchy = await loadAppraisalHierarchy(db, round.unitId, round)
-  const unitIds = listRoundUnitIds(hierarchy, round.unitId, await unitsWithOwnRound(db, round))
+  const unitIds = listRoundUnitIds(hierarchy, round.unitId, await listUnitIdsWithOwnRound(db, round))
   const people = new Map(
     (await listOfficialsToAppraise(db, unitIds, round.staffKind)).map((person) => [person.id, person]),
   )
@@ -76,7 +76,7 @@ export async function validateScoreRows(
   table: ParsedTable,
 ) {
   const scoring = await loadScoreImportContext({db, ability}, round)
-  const find = await officialFinder(db, keys, table.rows, {
+  const find = await createImportRowOfficialFinder(db, keys, table.rows, {
     provinceId: await provinceOfUnit(db, round.unitId),
     includes: () => true,
     unknown: 'paperScores.problem.unknown',
@@ -99,7 +99,7 @@ export async function validateScoreRows(
     ])
     const about = {
       place: row.place,
-      name: nameInRow(row.values),
+      name: joinImportRowName(row.values),
       problems,
       unmatched: typeof who === 'string' ? null : who.message,
     }

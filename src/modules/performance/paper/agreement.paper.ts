@@ -6,20 +6,20 @@ import {readJson} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {findOpenDecision, listPartySignatures} from '#services/approvals'
 import {
+  blockToPlainLines,
   type DocumentBody,
   type DocumentTemplate,
-  linesOfBlock,
-  rewordedBody,
+  loadBodyWithCustomWording,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatDay, isSameName} from '#thai'
 import {agreementPath, agreementSubject, getAgreementSigners} from '../agreement/agreement.ts'
 import {listAgreementChanges} from '../agreement/change.store.ts'
-import {agreementBody, requireAgreementAuthor} from '../agreement/clauses.ts'
-import {formatValue, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
-import {measurementLines} from '../indicator/measurement.ts'
-import {levelPoints} from '../indicator/score.ts'
+import {buildAgreementClauses, requireAgreementAuthor} from '../agreement/clauses.ts'
+import {formatIndicatorNumber, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
+import {describeIndicatorMeasurement} from '../indicator/measurement.ts'
+import {levelPointsByScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 import {findAgreementPaperSigner, loadAgreementWithIndicators} from './paper.store.ts'
 
@@ -78,9 +78,9 @@ export const agreementDocumentTemplate: DocumentTemplate = {
     const {officialId, unitId, makerName} = found.agreement
     const name = (await loadUnitDirectoryOnDate(db, on)).get(unitId)?.label ?? makerName
     const signed = await withActualSigners(db, found.agreement)
-    const {document, wording} = agreementBody(signed, [])
+    const {document, wording} = buildAgreementClauses(signed, [])
     const requestId = await freezingRequestId(db, signed)
-    const body = (await rewordedBody(db, wording, id, {requestId})) ?? document
+    const body = (await loadBodyWithCustomWording(db, wording, id, {requestId})) ?? document
     return {
       model: agreementDocument(signed, found.indicators, officialId === null ? name : makerName, body),
       wording: signed.state === 'draft' ? wording : undefined,
@@ -98,7 +98,7 @@ function agreementDocument(
   body: DocumentBody,
 ) {
   const {fiscalYear, makerName, makerPost, receiverName, receiverPost, scale, edition} = agreement
-  const paragraphs = [body.opening, ...body.blocks.flatMap(linesOfBlock), body.closing].filter(Boolean)
+  const paragraphs = [body.opening, ...body.blocks.flatMap(blockToPlainLines), body.closing].filter(Boolean)
   return {
     title: `คำรับรองการปฏิบัติราชการ ${unit} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
     crumbs: [],
@@ -112,10 +112,10 @@ function agreementDocument(
       buildSignatureBlock(receiverName, receiverPost, 'ผู้รับคำรับรอง', agreement.receiverSignedOn),
       buildSignatureBlock(makerName, makerPost, 'ผู้ทำคำรับรอง', agreement.makerSignedOn),
     ],
-    levels: levelPoints[scale].map((points) => String(points / scoreUnitsPerPoint)),
-    items: indicators.map((indicator) => annexRow(indicator, levelPoints[scale].length)),
+    levels: levelPointsByScale[scale].map((points) => String(points / scoreUnitsPerPoint)),
+    items: indicators.map((indicator) => annexRow(indicator, levelPointsByScale[scale].length)),
     measurements: indicators.flatMap((row) =>
-      measurementLines(row, thai).map((line) => `ตัวชี้วัดที่ ${row.number}: ${line}`),
+      describeIndicatorMeasurement(row, thai).map((line) => `ตัวชี้วัดที่ ${row.number}: ${line}`),
     ),
     total: formatWeight(indicators.reduce((sum, {weight}) => sum + weight, 0)),
   }
@@ -128,7 +128,7 @@ function agreementDocument(
 function annexRow({number, name, measure, weight, direction, targets, dataSource}: IndicatorTable, levels: number) {
   const values = readJson(targets)
   const at = (level: number): string => {
-    if (direction !== 'yes-no') return values[level] === undefined ? '-' : formatValue(values[level])
+    if (direction !== 'yes-no') return values[level] === undefined ? '-' : formatIndicatorNumber(values[level])
     return level === 0 ? thai('layout.no') : level === levels - 1 ? thai('layout.yes') : '-'
   }
   return {

@@ -1,6 +1,6 @@
 import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {newId, orNotFound} from '#lib'
-import {wordKey} from '#lib/tables'
+import {normaliseForMatching} from '#lib/tables'
 import {findExpectedLeaverIds} from '#modules/personnel'
 import {type Day, fiscalYearStart} from '#thai'
 import {type RowSelection, requireSelectedRows} from '#web'
@@ -8,7 +8,7 @@ import {addAgreement, buildRecordedByColumns} from '../agreement/agreement.actio
 import {agreements} from '../agreement/agreement.store.ts'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {adaptIndicatorToTerms} from '../agreement/change.actions.ts'
-import {createAgreementPartyFinder, getPartyNamingDate} from '../agreement/parties.ts'
+import {createAgreementPartyFinder, getAgreementPartyLookupDate} from '../agreement/parties.ts'
 import {isLowerAgreementLevel, recordIndicatorCascaded} from '../cascade/cascade.actions.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import {
@@ -40,7 +40,7 @@ export async function planAgreementRenewals(deps: Deps, db: Reader, ability: Abi
   const gone = await findExpectedLeaverIds(
     db,
     renewals.flatMap(({target}) => ownerIds(target)),
-    getPartyNamingDate(year, today),
+    getAgreementPartyLookupDate(year, today),
   )
   const parties = createAgreementPartyFinder(deps, db)
   const ownerOf = await createOwnerFilter(
@@ -126,7 +126,7 @@ export async function reassignIndicatorCopies(
  */
 async function createOwnerFilter({db, today}: {db: Reader; today: Day}, ids: readonly (string | null)[], year: number) {
   const before = await loadServingOfficialUnits(db, ids, fiscalYearStart(year - 1))
-  const now = await loadServingOfficialUnits(db, ids, getPartyNamingDate(year, today))
+  const now = await loadServingOfficialUnits(db, ids, getAgreementPartyLookupDate(year, today))
   const units = await mapUnitsToSuccessors(db)
   return (id: string | null, unitId: string) => {
     if (id === null || !now.has(id)) return null
@@ -171,7 +171,11 @@ async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>):
       .filter(({state}) => state !== 'cancelled')
       .flatMap((agreement) => {
         const side = buildAgreementPartyKey({...agreement, unitId: units.get(agreement.unitId)?.id ?? agreement.unitId})
-        return agreement.indicators.map((row) => ({...row, agreement, key: `${side} ${wordKey(row.name)}`}))
+        return agreement.indicators.map((row) => ({
+          ...row,
+          agreement,
+          key: `${side} ${normaliseForMatching(row.name)}`,
+        }))
       })
   const before = await rowsOf(year - 1)
   const now = (await rowsOf(year)).filter(({agreement: {unitId}}) => units.get(unitId)?.id === unitId)

@@ -7,7 +7,7 @@ import {
 } from '#modules/personnel'
 import type {Day} from '#thai'
 import {selectAgreementsWithUnitName} from '../agreement/agreement.store.ts'
-import {getPartyNamingDate} from '../agreement/parties.ts'
+import {getAgreementPartyLookupDate} from '../agreement/parties.ts'
 import {
   type AgreementRenewal,
   type AgreementWithIndicators,
@@ -96,7 +96,7 @@ export async function listAgreementRenewals(
   const staff = await loadServingOfficialUnits(
     db,
     sources.map(({officialId}) => officialId),
-    getPartyNamingDate(year, today),
+    getAgreementPartyLookupDate(year, today),
   )
 
   /**

@@ -1,6 +1,6 @@
 // Renewal creates a fiscal year's agreements as copies of the previous year's agreements.
 
-import {wordKey} from '#lib/tables'
+import {normaliseForMatching} from '#lib/tables'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import type {AgreementKey} from '../agreement/agreement.ts'
 import type {IndicatorTable} from '../tables.ts'
@@ -35,7 +35,8 @@ export const isRenewalOfMergedUnit = ({source, side}: Pick<AgreementRenewal, 'so
 export const findMissingIndicators = (
   target: readonly IndicatorTable[],
   source: readonly IndicatorTable[],
-): IndicatorTable[] => source.filter(({name}) => !target.some((each) => wordKey(each.name) === wordKey(name)))
+): IndicatorTable[] =>
+  source.filter(({name}) => !target.some((each) => normaliseForMatching(each.name) === normaliseForMatching(name)))
 
 /**
  * Returns true if a draft should receive the source agreement's indicators. Each source is copied only once, and a

@@ -10,10 +10,15 @@ import {
   rollUpMethods,
 } from '../cascade/roll-up.ts'
 import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
-import {formatValue, formatWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatWeight} from '../decimal.ts'
 import {findPreviousResult, resultToFormValues} from '../indicator/figures.ts'
 import {fractionFields, indicatorResultFields} from '../indicator/indicator.fields.ts'
-import {formatTargetsForPeriod, fractionText, parseIndicatorFraction, rollUpText} from '../indicator/measurement.ts'
+import {
+  describeIndicatorFormula,
+  describeRollUpMethod,
+  formatTargetsForPeriod,
+  parseIndicatorFraction,
+} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {isRollUpMandatory, type ResultGrid, type ResultGridRow, type ResultGridRowInput} from './grid.ts'
 
@@ -27,7 +32,7 @@ function buildRowFields(row: ResultGridRow | undefined): Fields {
   const options = (t: Translate) =>
     (row?.offer ? [row.offer] : []).map(({rollUp, value}) => ({
       value: rollUp,
-      label: `${t(`agreement.rollUp.${rollUp}`)} ${formatValue(value ?? 0)}`,
+      label: `${t(`agreement.rollUp.${rollUp}`)} ${formatIndicatorNumber(value ?? 0)}`,
     }))
   const blank = row && isRollUpMandatory(row) ? null : 'agreement.grid.typed'
   const rollUp = field.select(rollUpMethods, 'agreement.rollUp', {optional: true, blank, options})
@@ -37,7 +42,7 @@ function buildRowFields(row: ResultGridRow | undefined): Fields {
     ...(!row || (row.carriers.length > 0 && row.indicator.direction !== 'yes-no') ? {rollUp} : {}),
     ...(fraction && fractionFields(fraction)),
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,
-    note: field.parsedBy(field.textarea(8000, {optional: true, rows: 1}), note.schema),
+    note: field.withSchema(field.textarea(8000, {optional: true, rows: 1}), note.schema),
     notDue: field.checkbox(),
     evidence: field.files({accept: buildAcceptAttribute()}),
   }
@@ -101,8 +106,8 @@ export const buildResultGridView = (
       name: `${indicator.number}. ${indicator.name} (${indicator.measure})`,
       hints: [
         t('agreement.targetsAre', {targets: formatTargetsForPeriod(indicator, period, t)}),
-        fractionText(indicator, t),
-        rollUpText(indicator, t) || (isUnagreed ? t('agreement.grid.notAgreed') : ''),
+        describeIndicatorFormula(indicator, t),
+        describeRollUpMethod(indicator, t) || (isUnagreed ? t('agreement.grid.notAgreed') : ''),
         before &&
           t('agreement.grid.before', {months: before.period, value: formatIndicatorValue(before.value, indicator, t)}),
       ].filter(Boolean),
@@ -121,7 +126,9 @@ function formatCascadedResult(indicator: IndicatorTable, carrier: CascadedResult
   if (lacksFractionParts(indicator, carrier))
     return `${formatIndicatorValue(value, carrier, t)} · ${t('agreement.grid.noParts')}`
   const fraction =
-    numerator === null || denominator === null ? '' : ` (${formatValue(numerator)} ÷ ${formatValue(denominator)})`
+    numerator === null || denominator === null
+      ? ''
+      : ` (${formatIndicatorNumber(numerator)} ÷ ${formatIndicatorNumber(denominator)})`
   const use = hasComparableMeasure(indicator, carrier)
     ? t('cascade.ownWeight', {weight: formatWeight(weight)})
     : t('agreement.grid.otherMeasure', {measure})

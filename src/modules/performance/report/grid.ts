@@ -6,11 +6,11 @@ import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {
   type CascadedResult,
   calculateRollUpByMethod,
-  findUnreflectedResults,
   listCombinableResults,
+  listResultsMissingFromRollUp,
   type RollUpResult,
 } from '../cascade/roll-up.ts'
-import {formatValue} from '../decimal.ts'
+import {formatIndicatorNumber} from '../decimal.ts'
 import {
   calculateResultValue,
   findPreviousResult,
@@ -22,7 +22,7 @@ import {
 import {usesYearTargets} from '../indicator/measurement.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {agreementReportPath, buildPeriodProgress, type IndicatorProgress} from './report.ts'
-import {describeUnreflectedValues} from './sources.ts'
+import {describeValuesMissingFromRollUp} from './sources.ts'
 
 export const resultGridPath = (id: string, period: string | number): string =>
   `${agreementReportPath(id, period)}/results`
@@ -109,7 +109,7 @@ export function validateIndicatorResult(
   if (input.notDue && !mayWait) return buildProblems('note', 'isDue')
   if (input.notDue && value !== null) return buildProblems('notDue', 'notDueWithValue')
   if (indicator.rollUp && offer && value !== offer.value)
-    return buildProblems('value', 'notAsAgreed', {value: formatValue(offer.value ?? 0)})
+    return buildProblems('value', 'notAsAgreed', {value: formatIndicatorNumber(offer.value ?? 0)})
   return value === null && input.note === null ? buildProblems('note', input.notDue ? 'whenDue' : 'noData') : []
 }
 
@@ -150,19 +150,19 @@ export function listResultGridConfirmations(grid: ResultGrid, inputs: readonly R
     const {value, rollUp} = next
     const questions = listImplausibleResultWarnings(indicator, grid.period, next, grid.results)
     if (rollUp === null || value === null || value === result?.value) return questions
-    const values = {number: indicator.number, value: formatValue(value)}
+    const values = {number: indicator.number, value: formatIndicatorNumber(value)}
     const count = listCombinableResults(indicator, carriers).length
     if (count < carriers.length)
       questions.push({key: 'agreement.doubt.incomplete', values: {...values, count, of: carriers.length}})
     if (result?.value != null)
-      questions.push({key: 'agreement.doubt.changed', values: {...values, before: formatValue(result.value)}})
+      questions.push({key: 'agreement.doubt.changed', values: {...values, before: formatIndicatorNumber(result.value)}})
     return questions
   })
   // Check unchanged rows too, because the lower agreements' results may have changed instead.
   const differences = grid.rows.flatMap(({indicator, result, carriers}) => {
     const next = changed.find((row) => row.indicator === indicator)?.next ?? result
-    const others = next ? findUnreflectedResults(indicator, next, carriers).map(({value}) => value) : []
-    return describeUnreflectedValues('question', indicator, next?.rollUp ?? null, others)
+    const others = next ? listResultsMissingFromRollUp(indicator, next, carriers).map(({value}) => value) : []
+    return describeValuesMissingFromRollUp('question', indicator, next?.rollUp ?? null, others)
   })
   return [...doubts, ...differences]
 }

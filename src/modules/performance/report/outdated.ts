@@ -5,10 +5,10 @@ import type {Message} from '#lib'
 import {
   type CascadedResult,
   calculateRollUpByMethod,
-  findUnreflectedResults,
   listCombinableResults,
+  listResultsMissingFromRollUp,
 } from '../cascade/roll-up.ts'
-import {formatScore, formatValue} from '../decimal.ts'
+import {formatIndicatorNumber, formatScore} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {getTargetsForPeriod} from '../indicator/measurement.ts'
 import {calculateIndicatorScore, calculateWeightedScore} from '../indicator/score.ts'
@@ -31,7 +31,7 @@ export function detectCascadedChange(
   if (!result) return null
   const change = (key: string, value: number | null = null) => {
     const count = listCombinableResults(indicator, carriers).length
-    const values = {number: indicator.number, value: formatValue(value ?? 0), count, of: carriers.length}
+    const values = {number: indicator.number, value: formatIndicatorNumber(value ?? 0), count, of: carriers.length}
     return {value, message: {key, values}}
   }
   const offer = calculateRollUpByMethod(indicator.rollUp ?? result.rollUp, indicator, carriers)
@@ -40,7 +40,7 @@ export function detectCascadedChange(
   if (!sources) return null
   // Ignore differences that were known, and therefore explained, when the report was submitted.
   const known = {...sources.values, ...sources.unaccounted}
-  const isNew = findUnreflectedResults(indicator, result, carriers).some(({id, value}) => known[id] !== value)
+  const isNew = listResultsMissingFromRollUp(indicator, result, carriers).some(({id, value}) => known[id] !== value)
   // A withdrawn agency result counts as a change, because the province may have calculated its own figure from it by
   // hand.
   const isGone = !offer && carriers.some(({id, level, value}) => level === 'agency' && id in known && value === null)

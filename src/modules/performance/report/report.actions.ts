@@ -1,12 +1,18 @@
 import {type Action, assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
-import {isOwnMatter, markFromPaper, type PaperAct, type ScannedPaper, withdrawPaperEntries} from '#services/from-paper'
+import {
+  hasInterestInDocument,
+  markFromPaper,
+  type OnPaperHandler,
+  type ScannedPaper,
+  withdrawPaperEntries,
+} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {agreementById, agreements} from '../agreement/agreement.store.ts'
 import {agreementSubject, isAgreementInForce} from '../agreement/agreement.ts'
-import {loadAgreementInterests, loadMakerSigningPolicy} from '../agreement/signer.actions.ts'
+import {loadAgreementConflictsOfInterest, loadMakerSigningPolicy} from '../agreement/signer.actions.ts'
 import {assertReportingPeriodOpen, recordIndicatorResult} from '../indicator/result.actions.ts'
 import {agreementReportTemplate} from '../paper/report.paper.ts'
 import type {AgreementReportTable} from '../tables.ts'
@@ -155,14 +161,17 @@ export async function recordAgreementReportFromLetter(
  * The handlers for a report recorded from a letter. There is no `withdraw` handler, because the record is withdrawn by
  * reopening the report.
  */
-export const agreementReportPaperAct: PaperAct = {
+export const agreementReportOnPaperHandler: OnPaperHandler = {
   label: 'agreement.report.letter.act',
   subject: agreementSubject,
   // Flag a conflict of interest if the user enters the paper report on their own agreement, because the date that they
   // enter decides whether the report was late.
   async power(typing, on) {
     const power = await loadMakerSigningPolicy(typing, on)
-    return {...power, isOwnMatter: isOwnMatter(typing.actor, await loadAgreementInterests(typing, on.subjectId))}
+    return {
+      ...power,
+      isOwnMatter: hasInterestInDocument(typing.actor, await loadAgreementConflictsOfInterest(typing, on.subjectId)),
+    }
   },
   async mayKeep(db, ability, {subjectId}) {
     const row = await agreementById(db, subjectId)

@@ -18,18 +18,18 @@ import {resultGridPath} from './grid.ts'
 import {buildOutdatedReportNotice, detectOutdatedReport, type OutdatedReport} from './outdated.ts'
 import {
   agreementReportPath,
+  buildAgreementReportBadge,
   calculatePeriodScore,
   formatRevisedScore,
   formatWeightedScore,
   formatWeightNotDue,
+  getAgreementReportStatus,
   getReportProgress,
   getReportVerificationState,
   type IndicatorProgress,
-  reportBadge,
-  reportState,
   sumWeightNotDue,
 } from './report.ts'
-import {describeUnreflectedSources, withCascadedSources} from './sources.ts'
+import {describeReportRollUpOmissions, withCascadedSources} from './sources.ts'
 
 type ReportPageData = {
   agreement: AgreementWithUnitName
@@ -52,7 +52,7 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
   const reports = can(ability, 'report', 'Agreement', agreement)
   const writes = !sent && reports
   const verifies = can(ability, 'verify', 'Agreement', agreement)
-  const state = reportState(report)
+  const state = getAgreementReportStatus(report)
   const textOf = (text: string | null) => (sent || reports ? text : null)
   const {score, reported} = calculatePeriodScore(progress)
   const notDue = sumWeightNotDue(progress)
@@ -60,7 +60,7 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
   const outdated = detectOutdatedReport({...report, scale: report.scale ?? agreement.scale}, progress, carriers)
   const rows = sent ? progress : progress.map((row) => withCascadedSources(row, carriers.get(row.indicator.id)))
   const questions = rows
-    .flatMap((row) => describeUnreflectedSources('question', row))
+    .flatMap((row) => describeReportRollUpOmissions('question', row))
     .map(({key, values}) => t(key, values))
   const changeText = (change?: Message) => (change ? t(change.key, change.values) : null)
   const currentResult = ({id}: IndicatorTable) =>
@@ -70,7 +70,7 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
     ...pageHead(t('agreement.report.title', {months: report.period}), ...buildAgreementCrumbs(agreement, t)),
     lead: t('agreement.report.lead', {name: formatShortAgreementTitle(agreement, t), day: report.endsOn}),
     state,
-    badge: reportBadge(report, today, t, sent && outdated !== null),
+    badge: buildAgreementReportBadge(report, today, t, sent && outdated !== null),
     notice: sent && outdated ? buildOutdatedReportNotice(outdated, t) : buildNotice(report, reports, t),
     menu: [
       ...(writes
@@ -201,6 +201,6 @@ export function buildAgreementReportRow(
       : score,
     revisedScore: formatRevisedScore(report, indicators, results),
     notDue: formatWeightNotDue(sumWeightNotDue(progress), t),
-    badge: reportBadge(report, today, t, isOutdated),
+    badge: buildAgreementReportBadge(report, today, t, isOutdated),
   }
 }

@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
-import {offerSigners, paperFields} from '#services/from-paper'
+import {createSignerSuggestions, paperFields} from '#services/from-paper'
 import {type Ctx, type FormState, field, formGroup, getPageReader, initialFormState, type Routes, show} from '#web'
 import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
 import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
@@ -116,7 +116,7 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
     path: `${reportRoutePattern}/from-paper`,
     load: reportTo('reopen'),
     fields: {...paperFields, ...agreementReportFields},
-    widgets: ({agreement}, t, ctx) => offerSigners(deps, 'agreement-reported')(agreement, t, ctx),
+    widgets: ({agreement}, t, ctx) => createSignerSuggestions(deps, 'agreement-reported')(agreement, t, ctx),
     values: ({report}) => report,
     version: ({report}) => report.version,
     run: (tx, {agreement, report}, input, {version}) =>

@@ -144,7 +144,7 @@ export async function countOverdueAgreementReports(
 }
 
 /** Loads the party's name, the unit's name and the fiscal year of each agreement, for task titles on the Today page. */
-export const agreementNames = (db: Reader, ids: string[]) =>
+export const loadAgreementTitleParts = (db: Reader, ids: string[]) =>
   db
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
@@ -193,7 +193,7 @@ const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCon
 )
 
 /** Lists the user's indicators that lack a result for an ended period whose report is not submitted. */
-export const listResultsMissing = (db: Reader, ability: Ability, today: Day, limit: number) =>
+export const listMissingIndicatorResults = (db: Reader, ability: Ability, today: Day, limit: number) =>
   selectMissingResults(db, visible(ability, 'report', 'Indicator', 'indicator'), today)
     .select(['indicator.id', 'indicator.name', 'agreement.fiscalYear', 'agreementReport.period'])
     .orderBy('agreementReport.endsOn')

@@ -7,11 +7,11 @@ import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatScore, formatWeight, fullWeight, multiplyDivideRounded} from '../decimal.ts'
 import {withAssessedFigures} from '../indicator/assessment.ts'
-import {isIndicatorDropped, weightsTotal} from '../indicator/indicator.ts'
+import {isIndicatorDropped, sumIndicatorWeights} from '../indicator/indicator.ts'
 import {withMeasurementDefaults} from '../indicator/measurement.ts'
 import {calculateWeightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {sentProgressSchema} from './sent-progress.schema.ts'
+import {submittedReportResultsSchema} from './sent-progress.schema.ts'
 
 export const agreementReportPath = (id: string, period: string | number): string =>
   `${agreementPath(id)}/reports/${period}`
@@ -27,8 +27,11 @@ type Sources = {of: number; values: Values; unaccounted?: Values}
 
 export type IndicatorProgress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
 
-type ReadSentProgress = (json: string) => AcceptedBy<typeof sentProgressSchema, IndicatorProgress[]>
-export const readSentProgress = frozenJsonReader('sent progress', sentProgressSchema) as ReadSentProgress
+type ReadSentProgress = (json: string) => AcceptedBy<typeof submittedReportResultsSchema, IndicatorProgress[]>
+export const parseSubmittedReportResults = frozenJsonReader(
+  'sent progress',
+  submittedReportResultsSchema,
+) as ReadSentProgress
 
 /** Every indicator that has not been dropped, with its result for the period. */
 export const buildPeriodProgress = (
@@ -44,7 +47,7 @@ export const buildPeriodProgress = (
 
 /** Parses a submitted report's frozen results, filling in the columns that reports from earlier releases lack. */
 const parseStoredProgress = (json: string): IndicatorProgress[] =>
-  readSentProgress(json).map(({indicator, result, ...rest}) => ({
+  parseSubmittedReportResults(json).map(({indicator, result, ...rest}) => ({
     ...rest,
     indicator: withMeasurementDefaults(indicator),
     result: result && {
@@ -83,7 +86,7 @@ export function formatRevisedScore(
 }
 
 export const sumWeightNotDue = (rows: readonly IndicatorProgress[]): number =>
-  weightsTotal(rows.flatMap(({indicator, result}) => (result?.score === null ? indicator : [])))
+  sumIndicatorWeights(rows.flatMap(({indicator, result}) => (result?.score === null ? indicator : [])))
 
 export const formatWeightNotDue = (weight: number, t: Translate): string | null =>
   weight > 0 ? t('agreement.report.notDueShort', {weight: formatWeight(weight)}) : null
@@ -106,7 +109,7 @@ export const filterSubmittedResults = (
   reports: readonly AgreementReportTable[],
 ) => results.filter((result) => reports.some(({period, sentOn}) => period === result.period && sentOn !== null))
 
-export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportTable) {
+export function getAgreementReportStatus({sentOn, verifiedOn, returnReason}: AgreementReportTable) {
   if (sentOn === null) return returnReason === null ? 'draft' : 'returned'
   return verifiedOn === null ? 'sent' : 'verified'
 }
@@ -127,11 +130,11 @@ export const getReportVerificationState = ({
 
 const tones = {open: 'neutral', owed: 'attention', returned: 'attention', sent: 'info', verified: 'good'} as const
 
-export function reportBadge(report: AgreementReportTable, today: Day, t: Translate, isOutdated: boolean) {
+export function buildAgreementReportBadge(report: AgreementReportTable, today: Day, t: Translate, isOutdated: boolean) {
   if (isOutdated) return {tone: 'attention', label: t('agreement.outdated.badge')}
   if (getReportVerificationState(report) === 'selfVerified')
     return {tone: 'info', label: t('agreement.report.selfVerified')}
-  const state = reportState(report)
+  const state = getAgreementReportStatus(report)
   const shown = state !== 'draft' ? state : report.endsOn < today ? 'owed' : 'open'
   return {tone: tones[shown], label: t(`agreement.report.${shown}`)}
 }

@@ -34,4 +34,4 @@ const progressSchema = z.object({
   sources: sourcesSchema.optional(),
 })
 
-export const sentProgressSchema = z.array(progressSchema)
+export const submittedReportResultsSchema = z.array(progressSchema)

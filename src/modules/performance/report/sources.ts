@@ -1,7 +1,7 @@
 // Compares an indicator's result with the results that lower agreements reported, for a report's submitter and readers.
 import type {Message} from '#lib'
-import {type CascadedResult, findUnreflectedResults, listCombinableResults} from '../cascade/roll-up.ts'
-import {formatValue} from '../decimal.ts'
+import {type CascadedResult, listCombinableResults, listResultsMissingFromRollUp} from '../cascade/roll-up.ts'
+import {formatIndicatorNumber} from '../decimal.ts'
 import type {IndicatorTable, RollUpMethod} from '../tables.ts'
 import type {IndicatorProgress} from './report.ts'
 
@@ -12,7 +12,7 @@ export function withCascadedSources(
   carriers: readonly CascadedResult[] = [],
 ): IndicatorProgress {
   const values = mapValuesById(listCombinableResults(indicator, carriers))
-  const others = mapValuesById(result ? findUnreflectedResults(indicator, result, carriers) : [])
+  const others = mapValuesById(result ? listResultsMissingFromRollUp(indicator, result, carriers) : [])
   return {indicator, result, sources: {of: carriers.length, values, unaccounted: others}}
 }
 
@@ -20,7 +20,7 @@ export function withCascadedSources(
  * Builds a message that lists the lower agreements' values that a result does not reflect, if any. `as` selects a
  * remark beside the result or a confirmation prompt.
  */
-export function describeUnreflectedValues(
+export function describeValuesMissingFromRollUp(
   as: 'remark' | 'question',
   {number, direction}: IndicatorTable,
   rollUp: RollUpMethod | null,
@@ -28,12 +28,12 @@ export function describeUnreflectedValues(
 ): Message[] {
   if (others.length === 0) return []
   const kind = direction === 'yes-no' ? 'answer' : rollUp ? 'leftOut' : 'typed'
-  const figures = others.map((value) => formatValue(value ?? 0)).join(' / ')
+  const figures = others.map((value) => formatIndicatorNumber(value ?? 0)).join(' / ')
   return [{key: `agreement.difference.${as}.${kind}`, values: {number, figures}}]
 }
 
-export const describeUnreflectedSources = (
+export const describeReportRollUpOmissions = (
   as: 'remark' | 'question',
   {indicator, result, sources}: IndicatorProgress,
 ): Message[] =>
-  describeUnreflectedValues(as, indicator, result?.rollUp ?? null, Object.values(sources?.unaccounted ?? {}))
+  describeValuesMissingFromRollUp(as, indicator, result?.rollUp ?? null, Object.values(sources?.unaccounted ?? {}))

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {announcementRegister, typedNumberQuestions} from '#services/registers'
+import {announcementRegisterCode, buildEnteredNumberWarnings} from '#services/registers'
 import type {Day} from '#thai'
 
 /**
@@ -13,5 +13,5 @@ export async function listAnnouncementNumberConfirmations(
   on: Day,
 ): Promise<Message[]> {
   if (!unitId || !text) return []
-  return typedNumberQuestions(db, {provinceId: unitId, code: announcementRegister}, {text, on, cited: true})
+  return buildEnteredNumberWarnings(db, {provinceId: unitId, code: announcementRegisterCode}, {text, on, cited: true})
 }

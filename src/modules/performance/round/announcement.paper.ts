@@ -19,13 +19,13 @@ import {
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {appraisalRounds, roundById} from './round.store.ts'
-import {roundMatter, roundPath, roundRecord, roundSubject} from './round.ts'
+import {appraisalRoundApprovalKindName, roundPath, roundSubject, toAppraisalRoundRecordRef} from './round.ts'
 
-export const requireRoundAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+export const requireRoundAnnouncementAuthor: RequireAuthor = async (_, db, {ability}, id) => {
   const round = await appraisalRounds.require(db, ability, id, 'edit')
   if (round.destroyedOn) throw notFound()
   return {
-    record: roundRecord(round),
+    record: toAppraisalRoundRecordRef(round),
     href: `${roundPath(id)}/print`,
     stage: round.state === 'draft' ? 'draft' : 'frozen',
   }
@@ -40,7 +40,7 @@ export const roundAnnouncementTemplate: DocumentTemplate = {
     const drawn =
       latest?.state === 'approved' || latest?.state === 'open'
         ? {...latest, document: parseDecisionContent(latest), wording: undefined}
-        : await (await loadApprovalKinds(deps.modules)).get(roundMatter)?.draw(db, id)
+        : await (await loadApprovalKinds(deps.modules)).get(appraisalRoundApprovalKindName)?.draw(db, id)
     if (!round || !drawn) return null
     const names = await loadOfficeNames(deps, db, round.unitId)
     const [head = '', subject = ''] = drawn.title.split(' เรื่อง ')
@@ -66,7 +66,7 @@ export const roundAnnouncementTemplate: DocumentTemplate = {
     const name = await loadLetterhead(deps, db, round.unitId)
     return {model, wording: drawn.wording, named: [{kind: 'Unit', id: round.unitId, name}]}
   },
-  requireAuthor: requireRoundAuthor,
+  requireAuthor: requireRoundAnnouncementAuthor,
   unkept: unarchivedDocumentsQuery('appraisal-announcement', 'appraisalRound', 'announcedOn', {
     state: ['announced', 'open', 'told'],
   }),

@@ -4,13 +4,13 @@
 import {inBatches, lockRow, type Reader, type Tx, visible} from '#core'
 import {pluckIds} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {type Disposable, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
 import {type Day, fullName} from '#thai'
 import {appraisalResultSubject, appraisalSubject, grievanceSubject} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {appraisalRuleSubject} from '../calibration/rule-subject/index.ts'
 import {appraisalRounds} from './round.store.ts'
-import {roundCode, roundSubject} from './round.ts'
+import {formatAppraisalRoundCode, roundSubject} from './round.ts'
 
 const selectAppraisals = (db: Reader, roundId: string) =>
   db.selectFrom('appraisal').where('appraisal.roundId', '=', roundId)
@@ -127,7 +127,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   })
 }
 
-export const disposableRounds: Disposable = {
+export const disposableRounds: DisposableRecordType = {
   subject: roundSubject,
   async ended(db, ability, until, id) {
     const rows = await db
@@ -144,13 +144,14 @@ export const disposableRounds: Disposable = {
     const ended = []
     for (const row of rows) {
       const endedOn = await findLastActivityDate(db, row)
-      if (endedOn !== null && endedOn <= until) ended.push({id: row.id, reference: roundCode(row), endedOn})
+      if (endedOn !== null && endedOn <= until)
+        ended.push({id: row.id, reference: formatAppraisalRoundCode(row), endedOn})
     }
     return ended.sort((a, b) => a.endedOn.localeCompare(b.endedOn))
   },
   async numbered(db, ability, code) {
     const rows = await appraisalRounds.all(db, ability).where('destroyedOn', 'is', null).execute()
-    return rows.find((row) => roundCode(row) === code.toUpperCase())?.id
+    return rows.find((row) => formatAppraisalRoundCode(row) === code.toUpperCase())?.id
   },
   async contents({db}, ids) {
     const contents = []

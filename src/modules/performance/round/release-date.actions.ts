@@ -20,7 +20,10 @@ export function requireRoundReleaseDate({toldOn}: AppraisalRoundTable): Day {
 }
 
 /** If the first results were imported from paper, returns the form that corrects that entry and its date. */
-export async function paperCorrectionPath(db: Reader, {id, toldOn}: AppraisalRoundTable): Promise<string | null> {
+export async function findImportedScoresCorrectionPath(
+  db: Reader,
+  {id, toldOn}: AppraisalRoundTable,
+): Promise<string | null> {
   const entries = await listPaperEntries(db, {subject: roundSubject, id})
   const entry = entries.find(({act, doneOn}) => act === 'appraisal-scores' && doneOn === toldOn)
   return entry ? `${paperEntryPath(entry.id)}/correction` : null
@@ -33,7 +36,7 @@ export async function correctReleaseDate(tx: Tx, id: string, {toldOn, reason, ve
   const round = await lockEditableAppraisalRound(tx, id, 'open', 'told')
   assertUnchanged(round, version)
   const former = requireRoundReleaseDate(round)
-  if (await paperCorrectionPath(tx.db, round)) throw conflict('refusal.changed')
+  if (await findImportedScoresCorrectionPath(tx.db, round)) throw conflict('refusal.changed')
   if (toldOn > tx.today) throw invalidField('toldOn', 'appraisal.problem.notYet')
   if (toldOn < round.endsOn) throw invalidField('toldOn', 'appraisal.problem.beforeEnd', {day: round.endsOn})
   const latest = await findFirstDateAfterRelease(tx.db, id, former)

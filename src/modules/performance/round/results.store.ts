@@ -92,5 +92,5 @@ export async function listAppraisedOfficialIds(db: Reader, roundIds: readonly st
   return new Set(rows.map(({officialId}) => officialId))
 }
 
-export const screeningCommittees = (db: Reader, ability: Ability) =>
+export const listScreeningCommittees = (db: Reader, ability: Ability) =>
   committeesOfKind(db, ability, screeningCommitteeKind)

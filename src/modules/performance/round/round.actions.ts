@@ -3,20 +3,20 @@ import {conflict, invalidField, notFound} from '#lib'
 import {
   type ApprovalResult,
   type ApprovalRouting,
-  buildOfficeAuthority,
-  correctEarlierApproval,
+  buildSigningPolicyForOffices,
+  correctPriorPaperApproval,
   submitForApproval,
-  withdrawEarlierApproval,
+  withdrawPriorPaperApproval,
 } from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {
   markFromPaper,
-  type PaperAct,
-  type PaperActTarget,
+  type OnPaperHandler,
+  type PaperEntryTarget,
   type RecordingContext,
   type ScannedPaper,
 } from '#services/from-paper'
-import {announcementRegister, validateTypedNumber} from '#services/registers'
+import {announcementRegisterCode, validateTypedNumber} from '#services/registers'
 import {readSetting} from '#services/settings'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {AppraisalRoundState, AppraisalRoundTable} from '../appraisal/tables.ts'
@@ -25,8 +25,8 @@ import {roundAnnouncementTemplate} from './announcement.paper.ts'
 import {listAnnouncementNumberConfirmations} from './announcement-number.ts'
 import {type Competencies, competencyPositionTypes, getDefaultCompetencies} from './competencies.ts'
 import type {RoundPublicationInput, RoundRulesInput} from './round.fields.ts'
-import {appraisalRounds, listAppraisableUnits, roundById, roundsOfUnit} from './round.store.ts'
-import {parseRatingBands, roundMatter, roundRecord, roundSubject} from './round.ts'
+import {appraisalRounds, listAppraisableUnits, listAppraisalRoundsOfUnit, roundById} from './round.store.ts'
+import {appraisalRoundApprovalKindName, parseRatingBands, roundSubject, toAppraisalRoundRecordRef} from './round.ts'
 import {appraisedStaffKinds, getAppraisalScheme, listAppraisalPeriods} from './scheme.ts'
 
 /**
@@ -52,7 +52,7 @@ export async function createAppraisalRounds(tx: Tx, {unitId, fiscalYear}: Create
   const units = await listAppraisableUnits(tx.db, tx.ability)
   if (!units.some(({id}) => id === unitId)) throw invalidField('unitId', 'form.choiceUnknown')
   tx.require('edit', roundSubject, {unitId})
-  const existing = await roundsOfUnit(tx.db, unitId)
+  const existing = await listAppraisalRoundsOfUnit(tx.db, unitId)
   const bands = await loadOfficeRatingBands(tx.db, tx.today)
   const rows = appraisedStaffKinds.flatMap((staffKind) =>
     listAppraisalPeriods(staffKind, fiscalYear)
@@ -164,7 +164,7 @@ export const roundWithdrawal = appraisalRounds.withdrawal({
 export async function proposeRound(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
   const round = await lockEditableAppraisalRound(tx, id, 'draft')
   await appraisalRounds.change(tx, round, {state: 'proposed'}, 'proposed')
-  return submitForApproval(tx, deps, {matter: roundMatter, subjectId: id, ...input})
+  return submitForApproval(tx, deps, {matter: appraisalRoundApprovalKindName, subjectId: id, ...input})
 }
 
 /**
@@ -214,7 +214,7 @@ export async function announceRound(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: roundAnnouncementTemplate.name, subjectId: id, record: roundRecord(round)},
+    {kind: roundAnnouncementTemplate.name, subjectId: id, record: toAppraisalRoundRecordRef(round)},
     {scan, signerChanges},
   )
 }
@@ -231,7 +231,7 @@ export async function assertValidAnnouncementNumber(
 ) {
   const problem = await validateTypedNumber(
     tx.db,
-    {provinceId: unitId, code: announcementRegister},
+    {provinceId: unitId, code: announcementRegisterCode},
     {...typed, cited: true},
   )
   if (problem) throw invalidField(field, problem.key, problem.values)
@@ -264,13 +264,19 @@ export async function recordRoundAnnouncementFromPaper(
   await assertValidAnnouncementNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
   await appraisalRounds.change(tx, round, {state: 'proposed'}, 'proposed')
   const route = (await roundById(tx.db, id))?.unitKind === 'province' ? 'governor' : 'unit-head'
-  await submitForApproval(tx, deps, {matter: roundMatter, subjectId: id, route, note: null, earlier: input})
+  await submitForApproval(tx, deps, {
+    matter: appraisalRoundApprovalKindName,
+    subjectId: id,
+    route,
+    note: null,
+    earlier: input,
+  })
   const announced = {state: 'announced', announcedOn: doneOn, announcementNumber: paperNumber} as const
   await appraisalRounds.change(tx, await appraisalRounds.locked(tx, id, null), announced, 'announced')
   await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, id, {on: doneOn})
 }
 
-export const canManageRoundPaperRecord: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
+export const canManageRoundPaperRecord: NonNullable<OnPaperHandler['mayKeep']> = async (db, ability, {subjectId}) => {
   const round = await roundById(db, subjectId)
   return round !== undefined && mayEditRound(ability, round)
 }
@@ -281,15 +287,19 @@ export const canManageRoundPaperRecord: NonNullable<PaperAct['mayKeep']> = async
  */
 export async function loadRoundSigningPolicy(
   typing: RecordingContext,
-  {subjectId, unitId}: PaperActTarget,
+  {subjectId, unitId}: PaperEntryTarget,
   others: Office[] = [],
 ) {
   const heads =
     (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)
-  return buildOfficeAuthority(typing, {offices: [...heads, 'governor', ...others], unitId, matter: roundMatter})
+  return buildSigningPolicyForOffices(typing, {
+    offices: [...heads, 'governor', ...others],
+    unitId,
+    matter: appraisalRoundApprovalKindName,
+  })
 }
 
-export const roundAnnouncementPaperAct: PaperAct = {
+export const roundAnnouncementOnPaperHandler: OnPaperHandler = {
   label: 'appraisalRound.fromPaper.act',
   subject: roundSubject,
   power: loadRoundSigningPolicy,
@@ -302,13 +312,13 @@ export const roundAnnouncementPaperAct: PaperAct = {
     await assertValidAnnouncementNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
     const days = {approvedOn: doneOn, announcedOn: doneOn}
     await appraisalRounds.change(tx, round, {...days, announcementNumber: paperNumber}, 'announcement-corrected')
-    await correctEarlierApproval(tx, deps, entry, facts)
+    await correctPriorPaperApproval(tx, deps, entry, facts)
     await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, round.id, {on: doneOn, isSamePaper: true})
   },
   async withdraw(tx, entry, reason) {
     const round = await appraisalRounds.locked(tx, entry.subjectId, null)
     if (round.state !== 'announced') throw conflict('appraisalRound.fromPaper.inUse')
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawPriorPaperApproval(tx, entry, reason)
     const none = {approvedOn: null, announcedOn: null, announcementNumber: null, decisionId: null}
     await appraisalRounds.change(tx, round, {...none, state: 'draft'}, 'announcement-corrected', {reason})
   },

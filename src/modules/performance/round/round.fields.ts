@@ -1,21 +1,21 @@
 // The form fields for setting and announcing the rules of an appraisal round.
 import type {Problem} from '#lib'
 import {field, type VersionedInput} from '#web'
-import {problemAt, requiredLineList} from '#web/fields'
+import {buildFieldError, requiredLineList} from '#web/fields'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {formatWeight, fullWeight, weightPlaces} from '../decimal.ts'
+import {formatWeight, fullWeight, weightDecimalPlaces} from '../decimal.ts'
 import {requiredDecimal} from '../decimal-field.ts'
-import {rowKeys} from '../forms.ts'
+import {buildNumberedRowKeys} from '../forms.ts'
 import {competencyPositionTypes} from './competencies.ts'
 import {getRoundScheme, parseRatingBands, parseRoundCompetencies} from './round.ts'
 import type {AppraisalScheme, RatingBand} from './scheme.ts'
 
-const percent = requiredDecimal({places: weightPlaces, min: 0, max: fullWeight})
+const percent = requiredDecimal({places: weightDecimalPlaces, min: 0, max: fullWeight})
 
 /** The lower limit of each band, the highest first. The lowest band begins at 0 and has none. */
 export const buildRatingBandRows = (bands: readonly RatingBand[]) =>
   field.rows({
-    keys: rowKeys(bands.length).slice(0, -1),
+    keys: buildNumberedRowKeys(bands.length).slice(0, -1),
     nameOf: (_, key) => `band${key}`,
     fieldsOf: (key) => ({
       from: field.custom(
@@ -37,7 +37,7 @@ export const roundRulesFields = {
   acknowledgedBy: field.date(),
   forAll: field.custom({kind: 'textarea', rows: 6, help: 'appraisalRound.field.forAllHelp'}, requiredLineList(200)),
   byType: field.rows({
-    keys: rowKeys(competencyPositionTypes.length),
+    keys: buildNumberedRowKeys(competencyPositionTypes.length),
     nameOf: (_, key) => `type${key}`,
     fieldsOf: (key) => ({
       names: field.textarea(4000, {
@@ -79,20 +79,25 @@ function validateWeights(
 ): Problem[] {
   const problems: Problem[] = []
   if (resultsWeight !== undefined && resultsWeight < resultsAtLeast)
-    problems.push(problemAt('resultsWeight', 'appraisalRound.problem.results', {least: formatWeight(resultsAtLeast)}))
+    problems.push(
+      buildFieldError('resultsWeight', 'appraisalRound.problem.results', {least: formatWeight(resultsAtLeast)}),
+    )
   if (resultsWeight !== undefined && behaviourWeight !== undefined && resultsWeight + behaviourWeight !== fullWeight)
     problems.push(
-      problemAt('behaviourWeight', 'appraisal.problem.weights', {sum: formatWeight(resultsWeight + behaviourWeight)}),
+      buildFieldError('behaviourWeight', 'appraisal.problem.weights', {
+        sum: formatWeight(resultsWeight + behaviourWeight),
+      }),
     )
   return problems
 }
 
 function validateBands({bands = []}: Partial<RoundRulesInput>, {lowestPass}: AppraisalScheme): Problem[] {
   const unordered = bands.filter(({from}, at) => from >= (bands[at - 1]?.from ?? Infinity))
-  if (unordered.length > 0) return unordered.map(({key}) => problemAt(`band${key}`, 'appraisalRound.problem.bands'))
+  if (unordered.length > 0)
+    return unordered.map(({key}) => buildFieldError(`band${key}`, 'appraisalRound.problem.bands'))
   const lowest = bands.at(-1)
   if (lowest?.from === undefined || lowest.from >= lowestPass) return []
-  return [problemAt(`band${lowest.key}`, 'appraisalRound.problem.lowestPass', {least: formatWeight(lowestPass)})]
+  return [buildFieldError(`band${lowest.key}`, 'appraisalRound.problem.lowestPass', {least: formatWeight(lowestPass)})]
 }
 
 const deadlineFields = ['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const
@@ -102,7 +107,7 @@ function validateDeadlines(input: Partial<RoundRulesInput>, {startsOn, endsOn}: 
   return deadlineFields.flatMap((step, at) => {
     const day = input[step]
     const before = earliest[at]
-    return day && before && day < before ? [problemAt(step, 'appraisalRound.problem.order', {day: before})] : []
+    return day && before && day < before ? [buildFieldError(step, 'appraisalRound.problem.order', {day: before})] : []
   })
 }
 

@@ -15,12 +15,12 @@ import {paperScoresPath} from '../paper-scores/paper-scores.ts'
 import type {AppraisalRoundRow} from './round.store.ts'
 import {
   appraisalsPath,
+  formatAppraisalRoundCode,
+  formatAppraisalRoundName,
   getRoundScheme,
   parseRatingBands,
   parseRoundCompetencies,
   releaseDatePath,
-  roundCode,
-  roundName,
   roundPath,
   roundSubject,
   roundsPath,
@@ -72,7 +72,7 @@ export function roundPage(read: RoundPageData, reader: PageReader) {
   const path = roundPath(round.id)
   const {state} = round
   const canEdit = can(ability, 'edit', roundSubject, round)
-  const name = roundName(round, reader)
+  const name = formatAppraisalRoundName(round, reader)
   const link = (form: string, action: string, ...states: string[]) =>
     canEdit && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${path}/${action}`} : null
   const bands = parseRatingBands(round)
@@ -242,7 +242,7 @@ function buildRoundFacts(round: AppraisalRoundRow, {t}: PageReader, long: (day: 
     ...(['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const).map((name) =>
       fact(t(`appraisalRound.field.${name}`), long(round[name])),
     ),
-    fact(t('appraisalRound.field.code'), roundCode(round)),
+    fact(t('appraisalRound.field.code'), formatAppraisalRoundCode(round)),
   ]
 }
 
@@ -286,7 +286,7 @@ export function roundsPage({year, years, rounds, own}: RoundsPageData, reader: P
     own: (own ?? []).map((form) => ({
       id: form.id,
       href: appraisalFormPath(form.id),
-      round: roundName({...form, number: form.roundNumber}, reader),
+      round: formatAppraisalRoundName({...form, number: form.roundNumber}, reader),
       startsOn: form.startsOn,
       endsOn: form.endsOn,
       badge: appraisalStatusBadge(form, reader),
@@ -300,7 +300,7 @@ export function roundsPage({year, years, rounds, own}: RoundsPageData, reader: P
     items: rounds.map((round) => ({
       id: round.id,
       href: roundPath(round.id),
-      name: roundName(round, reader),
+      name: formatAppraisalRoundName(round, reader),
       unit: round.unitName,
       startsOn: round.startsOn,
       endsOn: round.endsOn,

@@ -5,25 +5,25 @@ import {orNotFound, readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  createNameFreezer,
+  createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
   numericCell,
 } from '#services/approvals'
-import {type PlaceholderValue, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, type PlaceholderValue} from '#services/documents'
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
-import {requireRoundAuthor} from './announcement.paper.ts'
+import {requireRoundAnnouncementAuthor} from './announcement.paper.ts'
 import {findAppraisalSourceWarning} from './announcement-warnings.ts'
 import {finishRoundApproval, proposeRound, reopenRound} from './round.actions.ts'
 import {type AppraisalRoundRow, roundById} from './round.store.ts'
 import {
+  appraisalRoundApprovalKindName,
   getRoundScheme,
   isCivilServantRound,
   parseRatingBands,
   parseRoundCompetencies,
-  roundMatter,
   roundPath,
   roundSubject,
 } from './round.ts'
@@ -46,7 +46,7 @@ export const roundApproval: ApprovalKind = {
   href: roundPath,
   draw: buildRoundRequest,
   covers: 'ร่างประกาศ',
-  requireAuthor: requireRoundAuthor,
+  requireAuthor: requireRoundAnnouncementAuthor,
   async doubt(db, id, t) {
     const doubt = await findAppraisalSourceWarning(db, orNotFound(await roundById(db, id)))
     return doubt && t(doubt.key, doubt.values)
@@ -94,7 +94,7 @@ async function buildRoundRequest(
 ): Promise<ApprovalRequest | null> {
   const round = await roundById(db, id)
   if (!round) return null
-  const {say, usedNames} = createNameFreezer(frozen)
+  const {say, usedNames} = createSubmittedNameLookup(frozen)
   const unitName = say(round.unitId, round.unitName)
   const {about, people, citation} = getRoundScheme(round)
   // Announcements used to cite their legal source at the end instead of in the opening. An announcement submitted back
@@ -109,8 +109,8 @@ async function buildRoundRequest(
     unitName,
     title: `ประกาศ${unitName} เรื่อง หลักเกณฑ์และวิธี${about.th}ของ${people.th} ${formatAppraisalPeriod(round)}`,
     amount: null,
-    ...shippedBody({
-      kind: roundMatter,
+    ...buildBodyFromStandardWording({
+      kind: appraisalRoundApprovalKindName,
       unitId: round.unitId,
       shipped: citesAtEnd ? textWithCitationAtEnd : defaultText,
       required: {ผู้รับการประเมิน: people.th, ...roundFacts(round, usesCivilServiceTerms)},

@@ -2,8 +2,8 @@ import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {buildProposalForm, decisionPath, decisionStateBadge, paperApprovalFields} from '#services/approvals'
 import {showDestroyedRecord} from '#services/disposal'
-import {draftCallout, originalFields, showIssuedDocument, signerNote} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {buildDraftLinksNotice, originalFields, showIssuedDocument, signerNote} from '#services/documents'
+import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {isSourceConfirmed} from '#services/settings'
@@ -26,15 +26,19 @@ import {
 import {releaseAppraisalResults} from '../appraisal/appraisal.actions.ts'
 import {scheduleAppraisalCreation} from '../appraisal/forms.actions.ts'
 import type {AppraisalRoundState} from '../appraisal/tables.ts'
-import {countAppraisalsByStatus, listAppraisalsWithoutAssessor, ownAppraisals} from '../appraisal/tasks.store.ts'
+import {
+  countAppraisalsByStatus,
+  listAppraisalsWithoutAssessor,
+  listOfficialAppraisals,
+} from '../appraisal/tasks.store.ts'
 import {listApprovalRequestsWithAccess} from '../approval-requests.store.ts'
 import {hasScreeningOpinion} from '../calibration/screening/index.ts'
-import {optionsByName} from '../forms.ts'
+import {toNamedSelectOptions} from '../forms.ts'
 import {roundAnnouncementTemplate} from './announcement.paper.ts'
 import {listAnnouncementNumberConfirmations} from './announcement-number.ts'
 import {findAppraisalSourceWarning, getLateAnnouncementWarning} from './announcement-warnings.ts'
 import {competencyPositionTypes} from './competencies.ts'
-import {correctReleaseDate, paperCorrectionPath, requireRoundReleaseDate} from './release-date.actions.ts'
+import {correctReleaseDate, findImportedScoresCorrectionPath, requireRoundReleaseDate} from './release-date.actions.ts'
 import {
   announceRound,
   createAppraisalRounds,
@@ -57,17 +61,17 @@ import {
   type AppraisalRoundRow,
   findVisibleAppraisalRound,
   listAppraisableUnits,
+  listAppraisalRoundsOfYear,
+  listAppraisalRoundYears,
   listEarlierUnfinishedRounds,
-  roundsOfYear,
-  roundYears,
 } from './round.store.ts'
 import {
   appraisalsCrumb,
   appraisalsPath,
+  formatAppraisalRoundName,
   isCivilServantRound,
   parseRatingBands,
   releaseDatePath,
-  roundName,
   roundPath,
   roundSubject,
   roundsPath,
@@ -101,7 +105,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       fiscalYear: {
         options: [0, 1, -1].map((ahead) => String(thisYear() + ahead)).map((value) => ({value, label: value})),
       },
-      unitId: {options: optionsByName(units)},
+      unitId: {options: toNamedSelectOptions(units)},
     }),
     values: (units) => ({
       fiscalYear: thisYear(),
@@ -121,7 +125,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       if (!mayEditRound(ctx.state.caller.ability, round)) throw forbidden()
       return round
     },
-    above: (round, t) => [appraisalsCrumb(t), {label: roundName(round, {t}), href: roundPath(round.id)}],
+    above: (round, t) => [appraisalsCrumb(t), {label: formatAppraisalRoundName(round, {t}), href: roundPath(round.id)}],
   })
   form('settle', {
     path: `${roundRoutePattern}/edit`,
@@ -140,7 +144,9 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     path: `${roundRoutePattern}/proposal`,
     requireOpen: requireState('draft'),
     ...buildProposalForm(roundApproval.routes, 'appraisalRound.field'),
-    page: ({id}, t) => ({callout: draftCallout(t, roundAnnouncementTemplate.name, id, `${roundPath(id)}/print`)}),
+    page: ({id}, t) => ({
+      callout: buildDraftLinksNotice(t, roundAnnouncementTemplate.name, id, `${roundPath(id)}/print`),
+    }),
     run: (tx, {id}, input) => proposeRound(tx, deps, id, input),
     flash: 'appraisalRound.said.proposed',
   })
@@ -162,7 +168,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       ...paperApprovalFields,
       paperNumber: field.text(100, {label: 'appraisalRound.field.announcementNumber', width: 'medium'}),
     },
-    widgets: offerSigners(deps, 'appraisal-announced'),
+    widgets: createSignerSuggestions(deps, 'appraisal-announced'),
     version: (round) => round.version,
     questions: (round, {paperNumber, doneOn}) =>
       listAnnouncementNumberConfirmations(deps.db, round, paperNumber, doneOn),
@@ -172,7 +178,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   form('releaseDate', {
     path: releaseDatePath(':id'),
     requireOpen: requireRoundReleaseDate,
-    elsewhere: (round) => paperCorrectionPath(deps.db, round),
+    elsewhere: (round) => findImportedScoresCorrectionPath(deps.db, round),
     fields: {toldOn: field.actDay(), reason: correctionReason},
     values: ({toldOn}) => ({toldOn}),
     version: (round) => round.version,
@@ -218,12 +224,14 @@ async function loadRounds(ctx: Ctx, deps: Deps) {
   const now = fiscalYearOf(reader.today)
   const requested = parseQueryParams(ctx).year ?? ''
   const year = /^2[567]\d\d$/.test(requested) ? Number(requested) : now
-  const years = [...new Set([now, year, ...(await roundYears(deps.db, reader.ability))])].sort((a, b) => b - a)
-  const own = actor.officialId === null ? null : await ownAppraisals(deps.db, actor.officialId)
-  const rounds = await roundsOfYear(deps.db, reader.ability, year)
+  const years = [...new Set([now, year, ...(await listAppraisalRoundYears(deps.db, reader.ability))])].sort(
+    (a, b) => b - a,
+  )
+  const own = actor.officialId === null ? null : await listOfficialAppraisals(deps.db, actor.officialId)
+  const rounds = await listAppraisalRoundsOfYear(deps.db, reader.ability, year)
   const earlier = await loadEarlierWorkCard(year, reader, async () =>
     (await listEarlierUnfinishedRounds(deps.db, reader.ability, year)).map((round) => ({
-      label: roundName(round, reader),
+      label: formatAppraisalRoundName(round, reader),
       note: `${round.unitName} · ${roundBadge(round, reader).label}`,
       href: roundPath(round.id),
     })),
@@ -240,7 +248,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
     return showDestroyedRecord(ctx, deps, {
       subject: roundSubject,
       id,
-      title: roundName(round, reader),
+      title: formatAppraisalRoundName(round, reader),
       above,
       destroyedOn,
     })

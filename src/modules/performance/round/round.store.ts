@@ -3,7 +3,7 @@ import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
-import {parseRatingBands, parseRoundCompetencies, roundName, roundPath, roundSubject} from './round.ts'
+import {formatAppraisalRoundName, parseRatingBands, parseRoundCompetencies, roundPath, roundSubject} from './round.ts'
 
 export const appraisalRounds = entity('appraisalRound', {
   subject: roundSubject,
@@ -14,7 +14,7 @@ export const appraisalRounds = entity('appraisalRound', {
       .select(['id', 'staffKind', 'fiscalYear', 'number', 'startsOn'])
       .where('id', 'in', ids)
       .execute()
-    return new Map(rows.map((row) => [row.id, roundName(row, {t: translator(lang)})]))
+    return new Map(rows.map((row) => [row.id, formatAppraisalRoundName(row, {t: translator(lang)})]))
   },
   page: {
     label: 'appraisalRound.one',
@@ -59,7 +59,11 @@ const visibleRows = (db: Reader, ability: Ability) =>
 export type AppraisalRoundRow = AppraisalRoundTable & {unitName: string; unitKind: string}
 
 /** The rounds of a fiscal year by kind of staff, the earliest first. */
-export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): Promise<AppraisalRoundRow[]> =>
+export const listAppraisalRoundsOfYear = (
+  db: Reader,
+  ability: Ability,
+  fiscalYear: number,
+): Promise<AppraisalRoundRow[]> =>
   cachedRows(
     db,
     visibleRows(db, ability)
@@ -94,7 +98,7 @@ export function listEarlierUnfinishedRounds(
 }
 
 /** The fiscal years that have rounds, the latest first. */
-export async function roundYears(db: Reader, ability: Ability): Promise<number[]> {
+export async function listAppraisalRoundYears(db: Reader, ability: Ability): Promise<number[]> {
   const rows = await cachedRows(
     db,
     db
@@ -124,7 +128,7 @@ export const roundById = (db: Reader, id: string): Promise<AppraisalRoundRow | u
     .executeTakeFirst()
 
 /** The rounds of a unit, the latest first. New rounds take over the rules of the one before. */
-export const roundsOfUnit = (db: Reader, unitId: string): Promise<AppraisalRoundTable[]> =>
+export const listAppraisalRoundsOfUnit = (db: Reader, unitId: string): Promise<AppraisalRoundTable[]> =>
   db
     .selectFrom('appraisalRound')
     .selectAll()
@@ -141,7 +145,10 @@ export const listOpenAppraisalRounds = (db: Reader): Promise<AppraisalRoundTable
  * Returns the IDs of the units that have their own round for the same staff category and period, and are therefore left
  * out of this round.
  */
-export async function unitsWithOwnRound(db: Reader, {id, staffKind, startsOn}: AppraisalRoundTable): Promise<string[]> {
+export async function listUnitIdsWithOwnRound(
+  db: Reader,
+  {id, staffKind, startsOn}: AppraisalRoundTable,
+): Promise<string[]> {
   const rows = await db
     .selectFrom('appraisalRound')
     .select('unitId')

@@ -17,10 +17,10 @@ export const appraisalsCrumb = (t: Translate) => ({label: t('appraisalRound.many
 export const salaryAnnexPath = (id: string): string => `${roundPath(id)}/salary-annex.xlsx`
 
 export const roundSubject = 'AppraisalRound'
-export const roundMatter = 'appraisal-announcement'
+export const appraisalRoundApprovalKindName = 'appraisal-announcement'
 
 /** The record whose history shows changes to a round's announcements. */
-export const roundRecord = ({id, unitId}: Pick<AppraisalRoundTable, 'id' | 'unitId'>) => ({
+export const toAppraisalRoundRecordRef = ({id, unitId}: Pick<AppraisalRoundTable, 'id' | 'unitId'>) => ({
   subject: roundSubject,
   subjectId: id,
   unitId,
@@ -44,7 +44,7 @@ export const getRoundScheme = ({
 type RoundNameParts = Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>
 
 /** Formats a round's name, such as 'ข้าราชการ รอบที่ 1 ปีงบประมาณ พ.ศ. 2570'. */
-export const roundName = (round: RoundNameParts, {t}: {t: Translate}): string =>
+export const formatAppraisalRoundName = (round: RoundNameParts, {t}: {t: Translate}): string =>
   t(getRoundScheme(round).rounds.length > 1 ? 'appraisalRound.name' : 'appraisalRound.yearName', {
     kind: round.staffKind,
     number: round.number,
@@ -55,8 +55,11 @@ export const roundName = (round: RoundNameParts, {t}: {t: Translate}): string =>
  * Returns a round's reference code for disposal lists and legal holds. The suffix distinguishes the rounds of different
  * units and staff categories.
  */
-export const roundCode = ({id, number, fiscalYear}: Pick<AppraisalRoundTable, 'id' | 'number' | 'fiscalYear'>) =>
-  `${number}/${fiscalYear}-${shortIdCode(id)}`
+export const formatAppraisalRoundCode = ({
+  id,
+  number,
+  fiscalYear,
+}: Pick<AppraisalRoundTable, 'id' | 'number' | 'fiscalYear'>) => `${number}/${fiscalYear}-${shortIdCode(id)}`
 
 export const parseRatingBands = ({bands}: Pick<AppraisalRoundTable, 'bands'>): RatingBand[] => readJson(bands)
 

@@ -1,18 +1,18 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, originalFields} from '#services/documents'
-import {certificateRegister, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
+import {certificateRegisterCode, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
 import {fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalText, problemAt} from '#web/fields'
-import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
+import {buildFieldError, optionalText} from '#web/fields'
+import {findVisibleOfficial, lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {
   buildCertificateContent,
-  buildCertificateFrame,
-  certificateSigners,
+  buildCertificateHeadAndSignature,
   certificateTemplate,
+  listCertificateSigners,
 } from './certificate.paper.ts'
 import {certificates, findVisibleCertificate} from './certificate.store.ts'
 import type {CertificatePayload} from './certificate.ts'
@@ -55,8 +55,8 @@ type CertificateAnswer = VersionedInput<typeof certificateAnswerFields> &
 
 /** Validates that issuing a certificate names a signer, and that refusing it gives a reason. */
 export const validateCertificateAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer>) => [
-  ...(outcome === 'issue' && signer === null ? [problemAt('signer', 'form.choiceRequired')] : []),
-  ...(outcome === 'refuse' && reason === null ? [problemAt('reason', 'form.required')] : []),
+  ...(outcome === 'issue' && signer === null ? [buildFieldError('signer', 'form.choiceRequired')] : []),
+  ...(outcome === 'refuse' && reason === null ? [buildFieldError('reason', 'form.required')] : []),
 ]
 
 /**
@@ -69,7 +69,7 @@ export async function requestCertificate(
   officialId: string,
   {purpose, withSalary}: CertificateRequest,
 ): Promise<string> {
-  const row = orNotFound(await visibleOfficial(tx.db, tx.ability, officialId))
+  const row = orNotFound(await findVisibleOfficial(tx.db, tx.ability, officialId))
   if (!canRequestCertificate(tx.ability, row)) throw forbidden()
   return certificates.add(
     tx,
@@ -113,17 +113,23 @@ export async function answerCertificateRequest(
     await certificates.change(tx, locked, {...answered, state: 'refused', reason}, 'refused', why)
     return outcome
   }
-  const signer = (await certificateSigners(deps, tx.db, row)).find((each) => each.id === signerId)
+  const signer = (await listCertificateSigners(deps, tx.db, row)).find((each) => each.id === signerId)
   if (!signer) throw invalidField('signer', 'form.choiceRequired')
   if (request.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
   const on = issuedOn ?? tx.today
   if (on > tx.today) throw invalidField('issuedOn', 'register.problem.notYet')
   const {text} = await buildCertificateContent(tx.db, row, request)
-  const payload = {text, ...(await buildCertificateFrame(tx.db, row, signer, on))}
+  const payload = {text, ...(await buildCertificateHeadAndSignature(tx.db, row, signer, on))}
   const provinceId = await provinceOfUnit(tx.db, row.unitId)
   const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on}
   const wanted: RegisterNumberRequest = typed ? {manner: 'external', number: typed, reason: null} : {manner: 'next'}
-  const {number, year} = await issueRegisterNumber(tx, deps, {provinceId, code: certificateRegister}, wanted, holder)
+  const {number, year} = await issueRegisterNumber(
+    tx,
+    deps,
+    {provinceId, code: certificateRegisterCode},
+    wanted,
+    holder,
+  )
   const issued = {number, numberYear: year, issuedOn: on, said: JSON.stringify(payload satisfies CertificatePayload)}
   await certificates.change(tx, locked, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,

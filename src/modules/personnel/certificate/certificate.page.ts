@@ -5,7 +5,7 @@ import type {RegisterMoment} from '../entry/entry.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {canRequestCertificate} from './certificate.actions.ts'
-import {certificateNumber} from './certificate.paper.ts'
+import {formatCertificateNumber} from './certificate.paper.ts'
 import {type CertificateRow, listOfficialCertificates} from './certificate.store.ts'
 import {certificatePrintPath, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
@@ -19,7 +19,7 @@ function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
   return {
     id: row.id,
     name: fullName(row),
-    number: certificateNumber(row),
+    number: formatCertificateNumber(row),
     purpose: row.purpose,
     salary: t(row.withSalary === 1 ? 'certificate.withSalary' : 'certificate.withoutSalary'),
     state: {label: t(`certificate.state.${row.state}`), tone: tones[row.state]},
@@ -78,7 +78,11 @@ export function certificatesPanel(
 }
 
 /** Builds the entries for an official's timeline: each issued certificate with its purpose. */
-export const certificateEvents = (rows: readonly CertificateRow[], moment: RegisterMoment | null, t: Translate) =>
+export const buildCertificateTimelineItems = (
+  rows: readonly CertificateRow[],
+  moment: RegisterMoment | null,
+  t: Translate,
+) =>
   rows.flatMap(({number, numberYear, issuedOn, purpose}) =>
     number === null || issuedOn === null || (moment !== null && issuedOn > (moment.knownOn ?? moment.asOf))
       ? []

@@ -1,6 +1,6 @@
 import {canSome, type DefineAbilities, type RecordKind, type Role} from '#core'
 import {visibleHrRequestIds} from '../requests.store.ts'
-import {certificateNumbers} from './certificate.store.ts'
+import {loadCertificateNumbers} from './certificate.store.ts'
 import {certificatePrintPath} from './certificate.ts'
 
 /**
@@ -23,5 +23,5 @@ export const certificateRecord: RecordKind = {
   readable: (db, ability) =>
     canSome(ability, 'read', 'Certificate') ? visibleHrRequestIds(db, ability, 'certificate') : null,
   href: certificatePrintPath,
-  names: certificateNumbers,
+  names: loadCertificateNumbers,
 }

@@ -1,8 +1,14 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, type Message, notFound, orNotFound} from '#lib'
-import {draftCallout, findLastEditionNumber, showDocument, showIssuedDocument, signerNote} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  findLastEditionNumber,
+  showDocument,
+  showIssuedDocument,
+  signerNote,
+} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {certificateRegister, numberGapQuestions} from '#services/registers'
+import {buildNumberGapWarnings, certificateRegisterCode} from '#services/registers'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -17,7 +23,7 @@ import {
 } from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
@@ -35,8 +41,8 @@ import {certificatesPage} from './certificate.page.ts'
 import {
   buildCertificateContent,
   certificateDocument,
-  certificateSigners,
   certificateTemplate,
+  listCertificateSigners,
 } from './certificate.paper.ts'
 import {type CertificateRow, findVisibleCertificate, listCertificatesByState} from './certificate.store.ts'
 import {certificatePrintPath, certificatesPath} from './certificate.ts'
@@ -83,7 +89,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     fields: {...certificateAnswerFields, ...certificateNumberingFields},
     widgets: async ({official}) => ({
       signer: {
-        options: (await certificateSigners(deps, deps.db, official)).map(({id, lines}) => ({
+        options: (await listCertificateSigners(deps, deps.db, official)).map(({id, lines}) => ({
           value: id,
           label: lines.map((line) => line.replace(/\s+/g, ' ')).join(' '),
         })),
@@ -91,7 +97,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     }),
     values: async ({official}) => ({
       outcome: 'issue',
-      signer: (await certificateSigners(deps, deps.db, official))[0]?.id,
+      signer: (await listCertificateSigners(deps, deps.db, official))[0]?.id,
     }),
     version: ({row}) => row.version,
     page: ({row}, t) => ({
@@ -99,7 +105,8 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
       above: [{label: t('certificate.many'), href: certificatesPath}],
       lead: t('certificate.issueLead'),
       verb: t('certificate.save'),
-      callout: row.state === 'waiting' ? draftCallout(t, 'certificate', row.id, certificatePrintPath(row.id)) : null,
+      callout:
+        row.state === 'waiting' ? buildDraftLinksNotice(t, 'certificate', row.id, certificatePrintPath(row.id)) : null,
     }),
     view: 'personnel/certificate/issue',
     model: async ({row, official}, {page}) => ({
@@ -110,8 +117,8 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     check: validateCertificateAnswer,
     async questions({official}, {outcome, number, issuedOn}) {
       if (outcome !== 'issue') return []
-      const register = {provinceId: await provinceOfUnit(deps.db, official.unitId), code: certificateRegister}
-      const gaps = await numberGapQuestions(deps.db, register, number ?? 0, issuedOn ?? deps.clock.today())
+      const register = {provinceId: await provinceOfUnit(deps.db, official.unitId), code: certificateRegisterCode}
+      const gaps = await buildNumberGapWarnings(deps.db, register, number ?? 0, issuedOn ?? deps.clock.today())
       return [...retirementWarnings(deps, official), ...gaps]
     },
     run: (tx, {row}, input, {version}) => answerCertificateRequest(tx, deps, row.id, {...input, version}),
@@ -155,7 +162,7 @@ async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}:
   const {official} = await loadCertificateToIssue(ctx, deps)
   const t = translatorFor(ctx)
   const warnings = retirementWarnings(deps, official).map((warning) => signerNote(t, warning))
-  const copies = (await certificateSigners(deps, deps.db, official)).map((signer) => ({
+  const copies = (await listCertificateSigners(deps, deps.db, official)).map((signer) => ({
     text: t('certificate.draftFor', {signer: signer.lines.join(' ')}),
     href: withQuery(certificatePrintPath(id), {signer: signer.id}),
   }))
@@ -166,7 +173,7 @@ async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}:
 
 async function loadRequestedOfficial(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const row = orNotFound(await visibleOfficial(deps.db, ability, idParam(ctx)))
+  const row = orNotFound(await findVisibleOfficial(deps.db, ability, idParam(ctx)))
   if (!canRequestCertificate(ability, row)) throw forbidden()
   return {row, isOwn: row.id === ctx.state.caller.actor.officialId}
 }
@@ -191,7 +198,7 @@ async function loadRequestedCertificate(ctx: Ctx, deps: Deps): Promise<Certifica
 async function loadCertificateToIssue(ctx: Ctx, deps: Deps) {
   const row = await loadRequestedCertificate(ctx, deps)
   const {ability, actor} = ctx.state.caller
-  const official = await visibleOfficial(deps.db, ability, row.officialId)
+  const official = await findVisibleOfficial(deps.db, ability, row.officialId)
   if (official && can(ability, 'issue', 'Certificate', official)) return {row, official}
   throw row.officialId === actor.officialId ? forbidden('certificate.problem.own') : forbidden()
 }

@@ -59,7 +59,7 @@ export const findVisibleCertificate = (db: Reader, ability: Ability, id: string)
 export const certificateById = (db: Reader, id: string): Promise<CertificateRow | undefined> =>
   allCertificates(db).where('certificate.id', '=', id).executeTakeFirst()
 
-export async function certificateNumbers(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadCertificateNumbers(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('certificate')
     .select(['id', 'number', 'numberYear'])

@@ -3,7 +3,7 @@
 
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {formatPositionName, type PersonnelType} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -44,7 +44,7 @@ function periodsText(enteredOn: Day, breaks: readonly ServiceBreak[]): string {
 }
 
 /** Builds a certificate's text from the official's current data. */
-export function certificateBody(
+export function buildCertificateBody(
   provinceId: string,
   {row, unit, breaks, movedOn}: CertifiedOfficial,
   {purpose, withSalary}: {purpose: string | null; withSalary: boolean},
@@ -58,7 +58,7 @@ export function certificateBody(
   const [was, end] = row.isElsewhere ? ['ขณะอยู่ในจังหวัดนี้เป็น', moved] : ['เคยเป็น', left]
   const position = [post && `ตำแหน่ง${post}`, row.positionNumber && `ตำแหน่งเลขที่ ${row.positionNumber}`]
   const salary = withSalary && !gone ? row.salary : null
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: 'certificate',
     unitId: provinceId,
     shipped: 'หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า {ชื่อ} {สถานภาพ} {ตำแหน่ง} สังกัด{หน่วยงาน} {เวลาราชการ} {เงินเดือน}\n{วัตถุประสงค์}',

@@ -1,13 +1,19 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound, pluckIds} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
-import {arrangeList, arrangeSheet, listRoutes, type Sheet, splitRowsIntoBatches} from '#services/lists'
+import type {ExportCellValue} from '#lib/sheets'
+import {
+  applyListSortAndGrouping,
+  buildSortedOrGroupedExport,
+  listRoutes,
+  type Sheet,
+  splitRowsIntoBatches,
+} from '#services/lists'
 import {type Day, daysBetween, fullName} from '#thai'
 import {type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
 import {loadContractEntries} from '../entry/entry.store.ts'
-import {officialExportEvent} from '../official/list/list.export.ts'
-import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
+import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
+import {listUnitAndSubunitIds, officialListPageSize} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
 import {newOrderForOfficialPath, orderPath, ordersPath} from '../order/order.ts'
@@ -118,7 +124,7 @@ async function buildContractsSheet(ctx: Ctx, deps: Deps): Promise<Sheet> {
       yield some
     }
   }
-  async function* rows(arranged: ContractRow[] | null): AsyncGenerator<WrittenCell[], undefined> {
+  async function* rows(arranged: ContractRow[] | null): AsyncGenerator<ExportCellValue[], undefined> {
     for await (const some of arranged ? splitRowsIntoBatches(arranged, batchSize) : readBatches()) {
       const ids = pluckIds(some)
       const contracts = await loadContractEntries(db, ids)
@@ -134,13 +140,13 @@ async function buildContractsSheet(ctx: Ctx, deps: Deps): Promise<Sheet> {
     }
   }
   const source = contractsSource(db, ability, {question, tab: filter.tab, directory}, t)
-  return arrangeSheet(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
+  return buildSortedOrGroupedExport(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.contract.many'),
     sheet: t('personnel.contract.many'),
     headings: [of('name'), of('position'), of('unit'), head('number'), head('from'), head('to'), head('renewal')],
     rows: rows(arranged),
     count: null,
-    eventOf: officialExportEvent(ability, filter.unit, directory),
+    eventOf: createOfficialExportEventBuilder(ability, filter.unit, directory),
   }))
 }
 
@@ -163,7 +169,7 @@ async function readRequest(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const filter = readContractFilter(parseQueryParams(ctx))
   const directory = await unitDirectory(deps.db)
-  const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   const today = deps.clock.today()
   return {ability, filter, directory, today, asked: {units, until: getContractRenewalCutoff(today)}}
 }
@@ -173,7 +179,7 @@ async function readContracts(ctx: Ctx, deps: Deps, after: DateCursor | null) {
   const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   const reading = {...params, may: 'read' as const}
   const source = contractsSource(db, ability, {question: reading, tab: filter.tab, directory}, translatorFor(ctx))
-  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
+  const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
   const found =
     list.rows ??
     (await listContractRows(db, ability, reading, {tab: filter.tab, after, limit: officialListPageSize + 1}))

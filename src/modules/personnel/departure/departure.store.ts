@@ -3,7 +3,12 @@ import {cachedQuery, inBatches, type Reader} from '#core'
 import {invalidField} from '#lib'
 import {addDays, bangkokDay, type Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
-import {datedKindsByAction, type OrderAction, secondmentReturnDate, statusAfterOrderAction} from '../order/order.ts'
+import {
+  historiesChangedByOrderAction,
+  type OrderAction,
+  secondmentReturnDate,
+  statusAfterOrderAction,
+} from '../order/order.ts'
 import {
   findLastDayInUnit,
   hasLeftPermanently,
@@ -112,7 +117,11 @@ function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
   for (const row of all) {
     const action = row.status as OrderAction
     if (row.kind === kind) rows.push(row)
-    if (row.kind !== 'order' || !datedKindsByAction[action].includes(kind) || (kind === 'posting' && !row.unitId))
+    if (
+      row.kind !== 'order' ||
+      !historiesChangedByOrderAction[action].includes(kind) ||
+      (kind === 'posting' && !row.unitId)
+    )
       continue
     const before = rows.at(-1)
     const day = secondmentReturnDate({...row, action})

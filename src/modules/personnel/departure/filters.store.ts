@@ -7,7 +7,7 @@ import {leftService} from '../official/official-status.ts'
 /** A value, or a column of the outer query. */
 type Operand = string | Expression<string | null>
 
-export const isOutOfService = (officialId: Operand, day: Day) =>
+export const outOfServiceCondition = (officialId: Operand, day: Day) =>
   sql<SqlBool>`(coalesce((select latest.status from official_status as latest
     where latest.official_id = ${officialId} and latest.superseded_at is null and coalesce(latest.valid_from, '') <= ${day}
     order by latest.valid_from desc, latest.id desc limit 1), '') = ${leftService})`

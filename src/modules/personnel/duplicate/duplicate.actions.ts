@@ -35,9 +35,9 @@ import {alertOverseers} from '../official/overseer.actions.ts'
 import {loadOverseers} from '../official/overseer.store.ts'
 import {orderLines} from '../order/order.store.ts'
 import {
-  deleteDroppedRows,
   deleteOfficialWithFile,
-  type FileClosureObstacles,
+  deleteRowsOnFileMergeOrVoid,
+  type FileMergeOrVoidObstacles,
   findMergerObstacles,
   findOfficialAccountId,
   findRowIdsWrittenByOrders,
@@ -239,7 +239,7 @@ export function requireMergeableFile(caller: Pick<Tx, 'actor' | 'ability'>, row:
 const lockMergeableFile = async (tx: Tx, id: string) =>
   requireMergeableFile(tx, await lockVisibleOfficial(tx.db, tx.ability, id))
 
-const describeObstacles = ({refused}: FileClosureObstacles): Message[] =>
+const describeObstacles = ({refused}: FileMergeOrVoidObstacles): Message[] =>
   refused.map(({group, why}) => ({key: `duplicate.refused.${why}`, values: {group}}))
 
 /**
@@ -348,7 +348,7 @@ async function checkPlanAndDropRows(
   reason: string,
 ) {
   if (problems[0]) throw new Refusal('conflict', problems[0])
-  await deleteDroppedRows(tx.db, dropped).catch((error) => {
+  await deleteRowsOnFileMergeOrVoid(tx.db, dropped).catch((error) => {
     throw isRowReferencedError(error) ? conflict('duplicate.refused.inUse') : error
   })
   for (const {reference, row} of dropped)
@@ -360,7 +360,7 @@ async function recordFileClosure(
   tx: Tx,
   row: OfficialRow,
   intoId: string | null,
-  dropped: FileClosureObstacles['dropped'],
+  dropped: FileMergeOrVoidObstacles['dropped'],
   reason: string,
 ) {
   const values = Object.fromEntries(loggedOfficialFields.map((field) => [field, toLoggedOfficialValue(field, row)]))

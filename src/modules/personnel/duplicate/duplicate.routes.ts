@@ -11,7 +11,7 @@ import {toOfficialFormValues} from '../official/change/index.ts'
 import {describeDatedRow, readMaskedNationalId, recordPersonnelFileView} from '../official/file/index.ts'
 import {formatPositionName, officialPath, officialsPath} from '../official/official.ts'
 import {datedKinds} from '../official/official-correction.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
@@ -24,7 +24,7 @@ import {
   voidPersonnelFile,
 } from './duplicate.actions.ts'
 import {
-  type FileClosureObstacles,
+  type FileMergeOrVoidObstacles,
   findOfficialAccountId,
   findSimilarFiles,
   listNamesakeGroups,
@@ -97,7 +97,7 @@ const formatClosureType = ({officialId}: FormerFileTable, t: Translate) =>
   t(officialId ? 'duplicate.former.merged' : 'duplicate.former.voided')
 
 function buildNotices(
-  {problems, dropped}: {problems: Message[]; dropped: FileClosureObstacles['dropped']},
+  {problems, dropped}: {problems: Message[]; dropped: FileMergeOrVoidObstacles['dropped']},
   key: string,
   t: Translate,
 ) {
@@ -248,7 +248,7 @@ async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFil
  */
 export function duplicateRoutes(router: Routes, deps: Deps): void {
   const closable = async ({state: {caller}}: Ctx, id: unknown) =>
-    requireMergeableFile(caller, await visibleOfficial(deps.db, caller.ability, String(id)))
+    requireMergeableFile(caller, await findVisibleOfficial(deps.db, caller.ability, String(id)))
 
   router.get(duplicatesPath, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'erase', 'Official')) throw forbidden()
@@ -258,7 +258,7 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
   router.get(formerFilePath(':id'), async (ctx) => {
     const {ability} = ctx.state.caller
     const row = await formerFiles.require(deps.db, ability, String(ctx.params.id), 'read')
-    const into = await visibleOfficial(deps.db, ability, row.officialId ?? '')
+    const into = await findVisibleOfficial(deps.db, ability, row.officialId ?? '')
     show(ctx, deps, 'personnel/duplicate/former', await formerFilePage(deps, ctx.state, row, into))
   })
 

@@ -2,7 +2,16 @@
 // listed in `references.ts`.
 
 import {sql} from 'kysely'
-import {type Ability, anyTable, cachedRows, type Reader, rowById, type TableName, visible, type Writer} from '#core'
+import {
+  type Ability,
+  asUntypedDatabase,
+  cachedRows,
+  type Reader,
+  rowById,
+  type TableName,
+  visible,
+  type Writer,
+} from '#core'
 import {sortKey} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
 import {dependentTables, type OfficialReference, officialReferences} from './references.ts'
@@ -98,7 +107,7 @@ type Row = Record<string, unknown>
  * The database rows that prevent merging or voiding a personnel file (`refused`), and the rows that would be deleted
  * (`dropped`). References from records that may be secret are never listed.
  */
-export type FileClosureObstacles = {
+export type FileMergeOrVoidObstacles = {
   refused: {group: OfficialReference['group']; why: 'both' | 'appendOnly' | 'used'}[]
   dropped: {reference: OfficialReference; row: Row}[]
 }
@@ -108,7 +117,7 @@ const findReferencingRows = (
   {table, column = ''}: {table: TableName; column?: string},
   id: unknown,
 ): Promise<Row[]> =>
-  anyTable(db)
+  asUntypedDatabase(db)
     .selectFrom(table as 'any')
     .selectAll()
     .where(column, '=', id)
@@ -117,8 +126,12 @@ const findReferencingRows = (
 const isUnfinished = ({unfinished}: OfficialReference, row: Row): boolean =>
   unfinished !== undefined && Object.entries(unfinished).every(([column, value]) => row[column] === value)
 
-export async function findMergerObstacles(db: Reader, keptId: string, otherId: string): Promise<FileClosureObstacles> {
-  const found: FileClosureObstacles = {refused: [], dropped: []}
+export async function findMergerObstacles(
+  db: Reader,
+  keptId: string,
+  otherId: string,
+): Promise<FileMergeOrVoidObstacles> {
+  const found: FileMergeOrVoidObstacles = {refused: [], dropped: []}
   for (const reference of officialReferences) {
     const {group, onePer, ifBoth, appendOnly} = reference
     const others = onePer || appendOnly ? await findReferencingRows(db, reference, otherId) : []
@@ -135,8 +148,8 @@ export async function findMergerObstacles(db: Reader, keptId: string, otherId: s
   return found
 }
 
-export async function findVoidingObstacles(db: Reader, id: string): Promise<FileClosureObstacles> {
-  const found: FileClosureObstacles = {refused: [], dropped: []}
+export async function findVoidingObstacles(db: Reader, id: string): Promise<FileMergeOrVoidObstacles> {
+  const found: FileMergeOrVoidObstacles = {refused: [], dropped: []}
   for (const reference of officialReferences.filter(({group}) => !['file', 'cleared', 'uncleared'].includes(group)))
     for (const row of await findReferencingRows(db, reference, id))
       if (isUnfinished(reference, row)) found.dropped.push({reference, row})
@@ -145,7 +158,7 @@ export async function findVoidingObstacles(db: Reader, id: string): Promise<File
 }
 
 const deleteReferencingRows = (db: Writer, table: TableName, column: string, id: unknown) =>
-  anyTable(db)
+  asUntypedDatabase(db)
     .deleteFrom(table as 'any')
     .where(column, '=', id)
     .execute()
@@ -161,11 +174,14 @@ async function deleteDependents(db: Writer, table: TableName, {id}: Row): Promis
  * Deletes the rows that a merger or voiding drops, with their dependents. A row is identified by its official and its
  * `onePer` columns, because not every table has an ID.
  */
-export async function deleteDroppedRows(db: Writer, dropped: FileClosureObstacles['dropped']): Promise<void> {
+export async function deleteRowsOnFileMergeOrVoid(
+  db: Writer,
+  dropped: FileMergeOrVoidObstacles['dropped'],
+): Promise<void> {
   for (const {reference, row} of dropped.toReversed()) {
     const {table, column, onePer = ['id']} = reference
     await deleteDependents(db, table, row)
-    await anyTable(db)
+    await asUntypedDatabase(db)
       .deleteFrom(table as 'any')
       .where((where) => where.and(Object.fromEntries([column, ...onePer].map((name) => [name, row[name]]))))
       .execute()
@@ -173,7 +189,7 @@ export async function deleteDroppedRows(db: Writer, dropped: FileClosureObstacle
 }
 
 function replaceReference(db: Writer, {table, column, inText}: OfficialReference, from: string, to: string | null) {
-  const rows = anyTable(db).updateTable(table as 'any')
+  const rows = asUntypedDatabase(db).updateTable(table as 'any')
   return inText
     ? rows
         .set(column, sql`replace(${sql.ref(column)}, ${from}, ${to})`)

@@ -2,7 +2,7 @@
 import type {Ability, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import {officialPath} from '../official/official.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {formerFileById} from './duplicate.store.ts'
 import {canMergeOrVoidFile, duplicatesPath, formerFilePath, formerFiles, voidingPath} from './former-file.ts'
@@ -12,7 +12,7 @@ import {returnToServicePath} from './namesake.ts'
 export async function findFormerFileRedirect(db: Reader, ability: Ability, id: string): Promise<string | null> {
   const former = await formerFileById(db, id)
   if (!former) return null
-  const into = await visibleOfficial(db, ability, former.officialId ?? '')
+  const into = await findVisibleOfficial(db, ability, former.officialId ?? '')
   if (into) return officialPath(into.id)
   return (await formerFiles.one(db, ability, id)) ? formerFilePath(id) : null
 }

@@ -3,7 +3,7 @@
 import {type Ability, can, entity, listFormerFieldValues, type Reader} from '#core'
 import type {Keys} from '#lib'
 import {officialPath, officialsPath} from '../official/official.ts'
-import {readableNationalId} from '../official/official-row.ts'
+import {tryDecryptNationalId} from '../official/official-row.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -50,8 +50,8 @@ export const formerFiles = entity('formerFile', {
  * Loads the national ID numbers that belonged to merged or voided personnel files, or were replaced by a correction.
  * They are read from the audit trail, the only place that still has them.
  */
-export async function formerNationalIds(db: Reader, keys: Pick<Keys, 'field'>): Promise<Set<string>> {
+export async function loadFormerNationalIds(db: Reader, keys: Pick<Keys, 'field'>): Promise<Set<string>> {
   const types = ['personnel.official.closed', 'personnel.official.corrected']
   const sealed = await listFormerFieldValues(db, 'Official', types, 'nationalId')
-  return new Set(sealed.flatMap((each) => readableNationalId(keys, {nationalIdSealed: String(each)}) ?? []))
+  return new Set(sealed.flatMap((each) => tryDecryptNationalId(keys, {nationalIdSealed: String(each)}) ?? []))
 }

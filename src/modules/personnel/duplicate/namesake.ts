@@ -30,7 +30,7 @@ async function namesakes(db: Reader, {firstName, surname, birthDate}: EnteredIde
  * Builds the warning that a file with the same name and birth date exists. If the user may not read that file, only its
  * existence is revealed, as with a duplicate national ID.
  */
-export function namesakeMessage(ability: Ability, rows: readonly OfficialRow[]): Message {
+export function buildNamesakeWarning(ability: Ability, rows: readonly OfficialRow[]): Message {
   const seen = rows.find((row) => can(ability, 'read', 'Official', row))
   return {key: `duplicate.namesake.${seen ? (seen.status === leftService ? 'left' : 'seen') : 'unseen'}`}
 }
@@ -51,7 +51,7 @@ export async function listOfficialFormConfirmations(
   const isAsked = isBrowserSubmission(body) && !problems.some(({field}) => field === 'nationalId')
   const found = isAsked ? await namesakes(tx.db, values) : []
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
-  const namesake = isNew ? [{field: 'surname', message: namesakeMessage(tx.ability, found)}] : []
+  const namesake = isNew ? [{field: 'surname', message: buildNamesakeWarning(tx.ability, found)}] : []
   const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))
   return withConfirmationRequest([
     ...findUnusualOfficialValues(before, values, tx.today, isBrowserSubmission(body)),

@@ -83,7 +83,7 @@ const buildResultKey = ({
  * The handlers that apply a correction or removal of an appraisal entry in a personnel file to the round's result from
  * which the entry was created.
  */
-export type FiledResultHandlers = {
+export type AppraisalEntrySyncHandlers = {
   /**
    * Applies the correction of a personnel file entry to the appraisal from which the entry was created, if any.
    * @returns The entry's values to store.
@@ -95,13 +95,13 @@ export type FiledResultHandlers = {
 
 declare module '#core' {
   interface Module {
-    filedResults?(): Promise<FiledResultHandlers>
+    filedResults?(): Promise<AppraisalEntrySyncHandlers>
   }
 }
 
 /** Returns the handlers that update an appraisal entry's source result, or undefined for any other type of entry. */
-export const findFiledResultHandlers = async (
+export const findAppraisalEntrySyncHandlers = async (
   {modules}: Deps,
   entry: PersonnelEntry | undefined,
-): Promise<FiledResultHandlers | undefined> =>
+): Promise<AppraisalEntrySyncHandlers | undefined> =>
   entry?.kind === kind ? modules.find((module) => module.filedResults)?.filedResults?.() : undefined

@@ -5,7 +5,7 @@ import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
 import {formatPositionName} from '../official/official.ts'
-import {leftService, suspended} from '../official/official-status.ts'
+import {leftService, suspendedStatus} from '../official/official-status.ts'
 import {listServiceBreaks, type ServiceBreak} from '../official/tenure/index.ts'
 import type {EntryDetails} from './entry.ts'
 
@@ -138,7 +138,7 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
         ? `${row.positionType} ${row.positionLevel}`
         : named('contract', 'payGroup')[0]?.name || null,
       breaks: listServiceBreaks(row.enteredOn, statusesById.get(row.id) ?? []),
-      stands: row.status === leftService ? 'left' : row.status === suspended ? 'suspended' : 'serves',
+      stands: row.status === leftService ? 'left' : row.status === suspendedStatus ? 'suspended' : 'serves',
       levelSince: days.at(-1) ?? null,
       pay: (paid.get(row.id) ?? []).map((each) => ({
         since: each.validFrom ?? bangkokDay(each.recordedAt),

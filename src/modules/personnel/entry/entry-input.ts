@@ -1,7 +1,7 @@
 // Validates the input for a personnel file entry, and normalises it for storage.
 import type {Problem} from '#lib'
 import {addYears, type Day, readPersonName, readTitle} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {EntryFormInput} from './entry.fields.ts'
 import type {EntryDetails} from './entry.ts'
 import type {EntryKind} from './entry-kind.ts'
@@ -33,20 +33,22 @@ export function validateFileEntry(
   const input = byName(details)
   if (validFrom) {
     if (kind.name !== 'family' && validFrom < birthDate)
-      problems.push(problemAt('validFrom', 'official.form.beforeBirth', {day: birthDate}))
+      problems.push(buildFieldError('validFrom', 'official.form.beforeBirth', {day: birthDate}))
     if (validFrom > (kind.ahead ? addYears(today, 1) : today))
       problems.push(
-        problemAt('validFrom', kind.ahead ? 'official.file.sinceAhead' : 'official.form.notYet', {day: validFrom}),
+        buildFieldError('validFrom', kind.ahead ? 'official.file.sinceAhead' : 'official.form.notYet', {
+          day: validFrom,
+        }),
       )
   }
-  if (validTo && validFrom && validTo < validFrom) problems.push(problemAt('validTo', 'entry.problem.backward'))
+  if (validTo && validFrom && validTo < validFrom) problems.push(buildFieldError('validTo', 'entry.problem.backward'))
   if (validTo && validTo > addYears(today, maxEntryYearsAhead))
-    problems.push(problemAt('validTo', 'entry.problem.farAhead', {day: validTo}))
+    problems.push(buildFieldError('validTo', 'entry.problem.farAhead', {day: validTo}))
   if (kind.name === 'name') problems.push(...validateNameChange(input))
   if (typeof input.appraisalScore === 'string' && !isScore(input.appraisalScore))
-    problems.push(problemAt('appraisalScore', 'entry.problem.notScore'))
+    problems.push(buildFieldError('appraisalScore', 'entry.problem.notScore'))
   if (kind.name === 'belonging' && kind.fields.every(({name}) => input[name] === null))
-    problems.push(problemAt('', 'entry.problem.nothingSaid'))
+    problems.push(buildFieldError('', 'entry.problem.nothingSaid'))
   return problems
 }
 
@@ -69,7 +71,7 @@ function validateNameChange(input: Record<string, unknown>): Problem[] {
   const isSame = parts.every(
     (part) => input[`new${part}`] !== undefined && input[`new${part}`] === input[`former${part}`],
   )
-  if (isSame) problems.push(problemAt('newFirstName', 'entry.problem.sameName'))
+  if (isSame) problems.push(buildFieldError('newFirstName', 'entry.problem.sameName'))
   return problems
 }
 

@@ -6,18 +6,18 @@ import type {PersonnelEntry} from './entry.ts'
 import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
 
-export type EntryVerb = 'correction' | 'end' | 'removal'
+export type FileEntryActionName = 'correction' | 'end' | 'removal'
 
 /**
  * Lists the manual actions still allowed on an entry written by an order: correcting fields that the order did not set,
  * and an erasure required by law.
  */
-export const listManualEntryActions = (ability: Ability, kind: EntryKind, row: object): EntryVerb[] => [
+export const listManualEntryActions = (ability: Ability, kind: EntryKind, row: object): FileEntryActionName[] => [
   ...(kind.besideOrder ? (['correction'] as const) : []),
   ...(kind.erased && can(ability, 'erase', 'Official', row) ? (['removal'] as const) : []),
 ]
 
-type Change = {kind: EntryKind; row: object; entryId: string; verb: EntryVerb}
+type Change = {kind: EntryKind; row: object; entryId: string; verb: FileEntryActionName}
 
 /**
  * Checks that an action on an entry may be done by hand.
@@ -34,7 +34,7 @@ export async function assertManualEntryChangeAllowed(db: Reader, ability: Abilit
  * Checks that a correction leaves the values set by an order unchanged.
  * @throws Refusal invalid on each field that differs.
  */
-export function assertOrderedFieldsUnchanged(kind: EntryKind, before: PersonnelEntry, after: EntryInput): void {
+export function assertFieldsSetByOrderUnchanged(kind: EntryKind, before: PersonnelEntry, after: EntryInput): void {
   const days = (['validFrom', 'validTo'] as const).filter((name) => before[name] !== after[name])
   const fields = Object.keys(after.details).filter(
     (name) => !kind.besideOrder?.includes(name) && (before.details[name] ?? null) !== after.details[name],

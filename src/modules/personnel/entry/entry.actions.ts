@@ -1,6 +1,6 @@
 import {type Alert, can, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound} from '#lib'
-import {overseerAccounts} from '#services/accounts'
+import {listOversightOfficerAccounts} from '#services/accounts'
 import {isSamePerson} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
 import type {Upload} from '#web'
@@ -13,7 +13,7 @@ import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
 import {attachEntryDocuments} from './entry-files.ts'
 import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
-import {assertManualEntryChangeAllowed, assertOrderedFieldsUnchanged} from './entry-ordered.ts'
+import {assertFieldsSetByOrderUnchanged, assertManualEntryChangeAllowed} from './entry-ordered.ts'
 import {buildFormerNamesSearchText, deriveNameAsOf, getNameBeforeChange} from './name-history.ts'
 
 /**
@@ -29,7 +29,7 @@ async function checkOverseerKinship(
 ): Promise<Alert | undefined> {
   if (!details.relative) return undefined
   const relative = {name: String(details.relative)}
-  const overseers = await overseerAccounts(tx.db, tx.today)
+  const overseers = await listOversightOfficerAccounts(tx.db, tx.today)
   const owner = overseers.find((each) => isSamePerson(each, {name: fullName(row), officialId: row.id}))
   if (owner && isSamePerson(relative, tx.actor)) throw invalidField('relative', 'entry.problem.ownKin')
   const name = (owner ?? overseers.find((each) => isSamePerson(each, relative)))?.name
@@ -112,7 +112,7 @@ export async function correctEntry(
   const isOrdered = await assertManualEntryChangeAllowed(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
   const {input, version, reason} = sent
   const before = await requireCurrentEntry(tx, place, entryId, version)
-  if (isOrdered) assertOrderedFieldsUnchanged(kind, before, input)
+  if (isOrdered) assertFieldsSetByOrderUnchanged(kind, before, input)
   await requireNoOverlap(tx, place, input, entryId)
   const after = entryRow(tx, place, input, {deed: 'corrected', reason, version: before.version + 1, entryId})
   const isSame = JSON.stringify(toEntryEventFields(before)) === JSON.stringify(toEntryEventFields(after))

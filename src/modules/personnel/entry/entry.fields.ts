@@ -22,8 +22,8 @@ export const buildDetailRowsField = (fields: Readonly<Record<string, field.Field
 /** The base form fields for every type of entry. `buildEntryKindFields` adapts them to one type. */
 export const entryFields = {
   details: buildDetailRowsField({}),
-  validFrom: field.omissible(field.date()),
-  validTo: field.omissible(field.date()),
+  validFrom: field.asRemovableField(field.date()),
+  validTo: field.asRemovableField(field.date()),
 }
 export type EntryFormInput = Input<typeof entryFields>
 

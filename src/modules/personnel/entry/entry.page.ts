@@ -6,7 +6,7 @@ import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {entriesPath, listEntriesAsOf, type PersonnelEntry, type RegisterMoment} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
-import type {EntryVerb} from './entry-ordered.ts'
+import type {FileEntryActionName} from './entry-ordered.ts'
 import {
   buildEntryStatusBadge,
   describeEntry,
@@ -33,7 +33,7 @@ type EntriesPageData = {
    * The IDs of the entries that a personnel order created, and the actions that the user may still perform on them by
    * hand.
    */
-  ordered: {ids: ReadonlySet<string>; verbs: readonly EntryVerb[]}
+  ordered: {ids: ReadonlySet<string>; verbs: readonly FileEntryActionName[]}
   today: Day
 }
 
@@ -48,7 +48,7 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
     const place = `${path}/${entry.entryId}`
     const isOrdered = ordered.ids.has(entry.entryId)
     const isOpenEnded = kind.to !== 'none' && entry.validTo === null
-    const usual: EntryVerb[] = isOpenEnded ? ['correction', 'end', 'removal'] : ['correction', 'removal']
+    const usual: FileEntryActionName[] = isOpenEnded ? ['correction', 'end', 'removal'] : ['correction', 'removal']
     const verbs = isOrdered ? ordered.verbs : usual
     return {
       ...buildEntryView(kind, entry, locale),
@@ -127,7 +127,7 @@ type EntryCardsInput = {
 
 const learningKinds = new Set(['education', 'training', 'licence'])
 
-export function entryCards({row, entries, moment, past}: EntryCardsInput, locale: Locale) {
+export function buildFileEntryCards({row, entries, moment, past}: EntryCardsInput, locale: Locale) {
   return entryKinds.flatMap((kind) => {
     const shown = listEntriesAsOf(
       entries.filter((entry) => entry.kind === kind.name),
@@ -159,7 +159,7 @@ export function entryCards({row, entries, moment, past}: EntryCardsInput, locale
  * Builds a personnel file's menu of hyperlinks for adding entries and for opening confidential entries, such as family
  * data, which have their own page.
  */
-export function entryMenu({row, past, mayKeep, mayRead}: EntryCardsInput, {t}: Locale) {
+export function buildFileEntryMenu({row, past, mayKeep, mayRead}: EntryCardsInput, {t}: Locale) {
   if (past) return {adds: [], narrow: []}
   const pathOf = (kind: EntryKind) => entriesPath(row.id, kind)
   return {

@@ -1,6 +1,6 @@
 // The record types of personnel file entries. A user who may read an entry may also read its events.
 import {type Ability, can, canSome, type RecordKind, translator} from '#core'
-import {documentsField} from '../abilities.ts'
+import {fileDocumentsPermissionField} from '../abilities.ts'
 import {findEntryOwner, loadEntryKindsById, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
 
 const names: RecordKind['names'] = async (db, ids, lang) => {
@@ -18,7 +18,8 @@ export const shouldHideEntryDocuments = (
   kind: string,
   official: {id: string; unitId: string},
 ): boolean =>
-  !['training', 'decoration', 'appraisal'].includes(kind) && !can(ability, 'read', 'Official', official, documentsField)
+  !['training', 'decoration', 'appraisal'].includes(kind) &&
+  !can(ability, 'read', 'Official', official, fileDocumentsPermissionField)
 
 const entry: RecordKind = {
   label: 'entry.record',

@@ -5,7 +5,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, getPageReader, type Routes, translatorFor} from '#web'
 import {recordPersonnelFileView} from '../official/file/index.ts'
 import {officialPath} from '../official/official.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {acceptRequestAfterCorrection} from '../owner/owner.actions.ts'
 import {
@@ -14,7 +14,7 @@ import {
   readCorrectionAnswer,
 } from '../owner/request-answer.ts'
 import {adaptFormToCorrectionRequest, type RequestedCorrection} from '../requested-correction.ts'
-import {findFiledResultHandlers} from './appraisal-result.actions.ts'
+import {findAppraisalEntrySyncHandlers} from './appraisal-result.actions.ts'
 import {
   assertCanEditEntryKind,
   canEditEntryKind,
@@ -38,7 +38,7 @@ import {findCurrentEntry, findEntryIdsWrittenByOrders, listOfficialEntries} from
 import {entriesPath, type PersonnelEntry} from './entry.ts'
 import {toEntryInput, validateFileEntry} from './entry-input.ts'
 import {type EntryKind, findEntryKind, getEntrySubject} from './entry-kind.ts'
-import {assertManualEntryChangeAllowed, type EntryVerb, listManualEntryActions} from './entry-ordered.ts'
+import {assertManualEntryChangeAllowed, type FileEntryActionName, listManualEntryActions} from './entry-ordered.ts'
 import {formatEntryDates, formatEntryTitle} from './entry-summary.ts'
 
 const base = '/personnel/officials/:id/entries/:kind'
@@ -110,7 +110,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
 
-  const ofEntry = (verb: EntryVerb) => ({
+  const ofEntry = (verb: FileEntryActionName) => ({
     path: `${base}/:entry/${verb}`,
     async load(ctx: Ctx): Promise<WithEntry> {
       const {row, kind, asks} = await editable(ctx)
@@ -154,7 +154,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     check,
     async run(tx, record, {document, reason, ...input}, {version, param, ctx}) {
       const typed = toEntryInput(record.kind, input)
-      const results = await findFiledResultHandlers(deps, record.entry)
+      const results = await findAppraisalEntrySyncHandlers(deps, record.entry)
       const corrected = results ? await results.correct(tx, requireEntry(record), typed, reason) : typed
       const sent = {input: corrected, uploads: document, keys: deps.keys, reason, version}
       await correctEntry(tx, place(record), param('entry'), sent)
@@ -176,7 +176,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     widgets: ({kind}) => (kind.erased ? {reason: {label: 'entry.erasure.reason', help: 'entry.erasure.help'}} : {}),
     async run(tx, record, {reason}, {version, param, ctx}) {
       await removeEntry(tx, place(record), param('entry'), {reason, version})
-      await (await findFiledResultHandlers(deps, record.entry))?.withdraw(tx, requireEntry(record), reason)
+      await (await findAppraisalEntrySyncHandlers(deps, record.entry))?.withdraw(tx, requireEntry(record), reason)
       return answer(tx, record, ctx, null)
     },
   })
@@ -192,7 +192,7 @@ async function loadOfficialAndKind(ctx: Ctx, deps: Deps): Promise<{row: Official
   const {id = '', kind: named = ''} = ctx.params
   const {ability} = ctx.state.caller
   const kind = findEntryKind(named)
-  const row = kind && idPattern.test(id) ? await visibleOfficial(deps.db, ability, id) : undefined
+  const row = kind && idPattern.test(id) ? await findVisibleOfficial(deps.db, ability, id) : undefined
   if (!kind || !row || !canReadEntryKind(ability, kind, row)) throw notFound()
   return {row, kind}
 }

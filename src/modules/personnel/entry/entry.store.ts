@@ -102,7 +102,7 @@ export async function findCurrentEntry(
 }
 
 /** Returns those of the given entry IDs that still have a valid row. */
-export async function validEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
+export async function filterValidEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
   const rows = await readInBatches(entryIds, (batch) =>
     db.selectFrom('officialEntry').select('entryId').where('entryId', 'in', batch).where('supersededAt', 'is', null),
   )

@@ -16,8 +16,8 @@ import {
   buildHandoverView,
   calculateHandoverVersion,
   clampToTodayOrLater,
-  findAgreeingCaller,
   findResponsibilityHolder,
+  findTransferApproverCaller,
   type Handover,
   type HandoverRow,
   type HandoverUser,
@@ -25,7 +25,7 @@ import {
   hashResponsibilityKey,
   listHandoverUsers,
 } from './handover.read.ts'
-import {selectSuccessions, successions} from './handover.store.ts'
+import {selectResponsibilityTransfers, successions} from './handover.store.ts'
 import {handoverNoticeDays, handoverPath, type Succession} from './handover.ts'
 
 const thai = translator('th')
@@ -136,7 +136,7 @@ async function listAgreedTransfers(deps: Deps, handover: Handover, choices: read
     const alike = choices.filter((choice) => choice.row.kind === row.kind).map((choice) => choice.row.key)
     if (state !== 'agreed' || !entry || entry.fromDay > day || item.secret) continue
     if (alike.length === 0 || alike.includes(row.key)) continue
-    const sender = await findAgreeingCaller(deps, handover, row, entry)
+    const sender = await findTransferApproverCaller(deps, handover, row, entry)
     const to = await findResponsibilityHolder(deps.db, entry.successorId ?? '')
     if (sender)
       agreed.push({sender, choice: {row: {...row, mayPass: true}, way: 'pass', to, orderNumber: entry.orderNumber}})
@@ -214,7 +214,7 @@ export async function handOverResponsibilities(
   const cause = departure ?? departures.find((each) => each.day > today && each.day <= addDays(day, handoverNoticeDays))
   await transact(deps, caller, async (tx) => {
     await lockOfficials(tx.db, [from.officialId])
-    if (version !== calculateHandoverVersion(view.rows, await selectSuccessions(tx.db, from.officialId)))
+    if (version !== calculateHandoverVersion(view.rows, await selectResponsibilityTransfers(tx.db, from.officialId)))
       throw conflict('refusal.changed')
     const {refused, passed} = await transferAll(tx, deps, from, trial.atOnce, day)
     const atRows = [...refused, ...trial.refused].map(([{row}, message]) => ({field: rowField('to', row.key), message}))

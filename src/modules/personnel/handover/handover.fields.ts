@@ -4,7 +4,7 @@ import {findOfficialsByName, type OfficialNameMatch} from '#services/accounts'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
 import {field, type Input, rowField} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {loadServiceTimelines} from '../departure/departure.store.ts'
 import {isOutOfServiceOn} from '../departure/departure.ts'
 import {formatOrderNumber} from '../order/order.ts'
@@ -132,7 +132,7 @@ export async function resolveHandoverChoices(db: Reader, view: HandoverView, inp
   const timelineOf = await loadServiceTimelines(db, pluckIds([...called.values()].flat()), 'expected')
   const problems = new Map<string, Problem>()
   function refuse(at: string, key: string, values: Record<string, string> = {}) {
-    problems.set(at, problemAt(at, key, values))
+    problems.set(at, buildFieldError(at, key, values))
     return null
   }
   function find(at: string, name: string | null | undefined) {

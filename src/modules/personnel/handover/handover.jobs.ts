@@ -14,22 +14,22 @@ import {
   transferResponsibility,
 } from './handover.actions.ts'
 import {
-  currentDeparture,
-  findAgreeingCaller,
+  findDepartureForHandover,
   findResponsibilityHolder,
+  findTransferApproverCaller,
   type Handover,
   type HandoverRow,
   type HandoverUser,
   listHandoverUsers,
-  listTransfersToSettle,
+  listOutdatedTransfersToReview,
   readHandover,
 } from './handover.read.ts'
 import {
   replaceHandoverNotice,
   selectHandoverNotices,
-  selectLabelledSuccessions,
   selectOfficialsInHandover,
-  selectSuccessions,
+  selectResponsibilityTransfers,
+  selectTransfersWithTextToClear,
   successions,
 } from './handover.store.ts'
 import {type HandoverStep, handoverNoticeDays, type Succession} from './handover.ts'
@@ -40,7 +40,7 @@ import {type HandoverStep, handoverNoticeDays, type Succession} from './handover
 const withUnchangedSuccession = (deps: Deps, caller: Caller, entry: Succession, act: (tx: Tx) => Promise<void>) =>
   transact(deps, caller, async (tx) => {
     await lockOfficials(tx.db, [entry.officialId])
-    const current = await selectSuccessions(tx.db, entry.officialId)
+    const current = await selectResponsibilityTransfers(tx.db, entry.officialId)
     if (current.some(({id, version}) => id === entry.id && version === entry.version)) await act(tx)
   })
 
@@ -115,7 +115,10 @@ function findNextStep(handover: Handover, person: HandoverUser): HandoverStep | 
   if (all.includes('failed')) return 'failed'
   if (own.includes('proposed')) return 'confirm'
   if (departure && all.includes('open')) return 'arrange'
-  if (listTransfersToSettle(handover, person).length > 0 || (follows && undone.some(({entry}) => !entry.secret)))
+  if (
+    listOutdatedTransfersToReview(handover, person).length > 0 ||
+    (follows && undone.some(({entry}) => !entry.secret))
+  )
     return 'undone'
   return all.includes('proposed') ? 'waiting' : null
 }
@@ -158,7 +161,7 @@ async function listOfficialsToRefresh({db, clock}: Deps): Promise<string[]> {
   const timelineOf = await loadServiceTimelines(db, ids, 'expected')
   return ids.filter((id) => {
     const notice = notices.get(id)
-    const {day, isUndated} = currentDeparture(listOfficialDepartures(timelineOf(id)), notice, today) ?? {}
+    const {day, isUndated} = findDepartureForHandover(listOfficialDepartures(timelineOf(id)), notice, today) ?? {}
     if (!notice || !day) return Boolean(notice ?? day)
     const isRecent = !isUndated && day >= addDays(today, -handoverNoticeDays)
     return day !== notice.departsOn || isRecent || notice.itemKeys !== '[]' || notice.isOpen === 1
@@ -168,7 +171,7 @@ async function listOfficialsToRefresh({db, clock}: Deps): Promise<string[]> {
 export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
   // Clear labels and failure messages after a year: they quote another record, and disposing of that record does not
   // delete them.
-  for (const entry of await selectLabelledSuccessions(deps.db, addMonths(deps.clock.today(), -12)))
+  for (const entry of await selectTransfersWithTextToClear(deps.db, addMonths(deps.clock.today(), -12)))
     await withUnchangedSuccession(deps, caller, entry, (tx) =>
       successions.change(
         tx,
@@ -186,7 +189,12 @@ export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
     await dropOutdated(deps, caller, handover)
     for (const row of handover.rows)
       if (row.state === 'agreed' && row.entry && row.entry.fromDay <= handover.today)
-        due.push({handover, row, entry: row.entry, sender: await findAgreeingCaller(deps, handover, row, row.entry)})
+        due.push({
+          handover,
+          row,
+          entry: row.entry,
+          sender: await findTransferApproverCaller(deps, handover, row, row.entry),
+        })
   }
   // Transfer roles first, because successors need a role before they can receive work. Each transfer runs with the
   // permissions of the user who agreed to it, which were loaded above before any role changed.

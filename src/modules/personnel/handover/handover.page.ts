@@ -13,7 +13,7 @@ import {
   loadOfficeNames,
   textBlock,
 } from '#services/approvals'
-import {rewordedBody} from '#services/documents'
+import {loadBodyWithCustomWording} from '#services/documents'
 import {readUnitStatus, type TransferObstacle} from '#services/handover'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
@@ -23,7 +23,7 @@ import {formatOrderNumber} from '../order/order.ts'
 import {canArrangeHandover, canReadSuccessionLabel, type HandoverRow, type HandoverView} from './handover.read.ts'
 import {findDepartureOrder} from './handover.store.ts'
 import {handoverPath, type Succession} from './handover.ts'
-import {handoverBody} from './handover.wording.ts'
+import {buildHandoverMemoBody} from './handover.wording.ts'
 
 const sections = ['passed', 'agreed', 'waiting', 'proposed', 'refused', 'revoked', 'open', 'stays', 'gone'] as const
 
@@ -203,7 +203,7 @@ export async function buildHandoverMemo(deps: Deps, view: HandoverView) {
     blocks.push(headingBlock(status.title), textBlock(status.text))
   const orders = await formatCitedOrders(deps, view, leftOn)
   const signing = lines.filter(({section}) => ['passed', 'agreed', 'waiting'].includes(section))
-  const {document, wording} = handoverBody(from, {orders, post, blocks})
+  const {document, wording} = buildHandoverMemoBody(from, {orders, post, blocks})
   return {
     ...buildMemorandumModel({
       title: `บันทึกส่งมอบงานของ ${from.name}`,
@@ -211,7 +211,7 @@ export async function buildHandoverMemo(deps: Deps, view: HandoverView) {
       // Heads of offices and auditors address the memorandum to the governor.
       to: head && !(post && head.startsWith(post)) ? head : formatOfficePosition('governor', names),
       from: await loadLetterhead(deps, deps.db, unitId),
-      document: (await rewordedBody(deps.db, wording, from.officialId)) ?? document,
+      document: (await loadBodyWithCustomWording(deps.db, wording, from.officialId)) ?? document,
     }),
     back: handoverPath(from.officialId),
     giver: from.name,

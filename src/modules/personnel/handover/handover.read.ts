@@ -11,10 +11,10 @@ import {type Departure, listOfficialDepartures} from '../departure/departure.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   findHandoverNotice,
-  officialWithAccount,
+  findOfficialWithAccount,
   selectHandoverAccounts,
   selectPreviousDayGrants,
-  selectSuccessions,
+  selectResponsibilityTransfers,
 } from './handover.store.ts'
 import {type HandoverNotice, handoverNoticeDays, pendingSuccessionStates, type Succession} from './handover.ts'
 
@@ -47,7 +47,7 @@ export async function findResponsibilityHolder(
   db: Reader,
   officialId: string,
 ): Promise<(ResponsibilityHolder & {unitId: string}) | null> {
-  const row = await officialWithAccount(db, officialId)
+  const row = await findOfficialWithAccount(db, officialId)
   return row ? {officialId, accountId: row.accountId, name: fullName(row), unitId: row.unitId} : null
 }
 
@@ -73,7 +73,7 @@ async function loadResponsibilityKinds(deps: Deps, caller: HandoverUser) {
  * latest. A past move to another office is ignored once the official has no responsibilities left from before it. A
  * temporary absence is treated like a move, because it also ends the official's roles.
  */
-export function currentDeparture(all: readonly Departure[], notice: HandoverNotice | undefined, today: Day) {
+export function findDepartureForHandover(all: readonly Departure[], notice: HandoverNotice | undefined, today: Day) {
   const hasLeftWork = (day: Day) => day === notice?.departsOn && notice.itemKeys !== '[]'
   const known = all
     .filter(
@@ -111,12 +111,12 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
   if (!from) return null
   const [kinds, entries, notice, units] = await Promise.all([
     loadResponsibilityKinds(deps, caller),
-    selectSuccessions(db, officialId),
+    selectResponsibilityTransfers(db, officialId),
     findHandoverNotice(db, officialId),
     unitDirectory(db),
   ])
   const departures = listOfficialDepartures(await loadServiceTimeline(db, officialId, 'expected'))
-  const departure = currentDeparture(departures, notice, today)
+  const departure = findDepartureForHandover(departures, notice, today)
   const hasLostCause = ({departsOn}: Succession) => departsOn !== null && !departures.some(({day}) => day === departsOn)
   const hasMoved = departure && !departure.isFinal && departure.day <= today && departure.day === notice?.departsOn
   function stateOf(key: string, entry: Succession | undefined): HandoverRow['state'] {
@@ -177,7 +177,7 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
  * Builds the caller for the user who agreed to a transfer, or returns null if that user may no longer make it. A user
  * who leaves on the transfer date acts with the roles of the previous day.
  */
-export async function findAgreeingCaller(
+export async function findTransferApproverCaller(
   deps: Deps,
   {from, today}: Handover,
   {item}: HandoverRow,
@@ -215,7 +215,7 @@ export function canReadSuccessionLabel({readers, officialId}: Succession, {actor
  * transfer the user may reverse or uphold. If `item` is missing, the handover page cannot reverse the transfer, and the
  * user only records the outcome.
  */
-export const listTransfersToSettle = (handover: Handover, person: HandoverUser): OutdatedTransfer[] =>
+export const listOutdatedTransfersToReview = (handover: Handover, person: HandoverUser): OutdatedTransfer[] =>
   handover.undone.filter(({entry, item}) => {
     if (item) return item.mayPass(person.ability)
     const {officialId: id, unitId} = handover.from
@@ -241,7 +241,7 @@ export function buildHandoverView(handover: Handover, person: HandoverUser, hasT
     all.some(({item, mayPass}) => mayPass && !item.secret) ||
     handover.done.some((entry) => entry.recordedBy === actor.accountId && canReadSuccessionLabel(entry, person))
   const rows = all.filter(({item, mayPass}) => (item.secret ? mayPass : seesWhole))
-  const undone = listTransfersToSettle(handover, person)
+  const undone = listOutdatedTransfersToReview(handover, person)
   if (!seesWhole && !hasTask && rows.length + undone.length === 0) return null
   const planned = rows.filter(({state}) => state === 'proposed' || state === 'agreed')
   const first = planned.find(({mayPass, state}) => mayPass && state === 'proposed') ?? planned[0]

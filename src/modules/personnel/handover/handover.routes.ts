@@ -24,7 +24,7 @@ import {
 } from './handover.read.ts'
 import {findHandoverNotice} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
-import {editableHandover} from './handover.wording.ts'
+import {editableHandoverMemo} from './handover.wording.ts'
 
 export const handoverRoutes: DefinePages = (router, deps) => {
   async function load({state: {caller}, params}: Ctx, lang: Lang): Promise<HandoverView> {
@@ -105,6 +105,6 @@ export const handoverRoutes: DefinePages = (router, deps) => {
     const view = await load(ctx, 'th')
     if (!view.seesWhole) throw notFound()
     const sheet = {view: 'personnel/handover/print', model: await buildHandoverMemo(deps, view)}
-    await showWithSignedCopies(ctx, deps, editableHandover, view.handover.from.officialId, sheet)
+    await showWithSignedCopies(ctx, deps, editableHandoverMemo, view.handover.from.officialId, sheet)
   })
 }

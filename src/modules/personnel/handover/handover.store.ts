@@ -1,6 +1,6 @@
 import {cached, canSome, type Grant, type Reader, type RecordKind, visible, type Writer, withEvents} from '#core'
 import {addDays, type Day} from '#thai'
-import {officialNames} from '../official/official-records.store.ts'
+import {loadOfficialNames} from '../official/official-records.store.ts'
 import {orderActions, vacatesPosition} from '../order/order.ts'
 import {type HandoverNotice, handoverPath, pendingSuccessionStates} from './handover.ts'
 
@@ -29,7 +29,7 @@ export const successionRecord: RecordKind = {
   label: 'succession.one',
   messages: 'succession',
   href: handoverPath,
-  names: officialNames,
+  names: loadOfficialNames,
   readable: (db, ability) =>
     canSome(ability, 'handOver', 'Official')
       ? db
@@ -39,10 +39,10 @@ export const successionRecord: RecordKind = {
       : null,
 }
 
-export const selectSuccessions = (db: Reader, officialId: string) =>
+export const selectResponsibilityTransfers = (db: Reader, officialId: string) =>
   db.selectFrom('succession').selectAll().where('officialId', '=', officialId).orderBy('id').execute()
 
-export const selectLabelledSuccessions = (db: Reader, day: Day) =>
+export const selectTransfersWithTextToClear = (db: Reader, day: Day) =>
   db
     .selectFrom('succession')
     .selectAll()
@@ -60,7 +60,7 @@ export const selectOfficialsInHandover = (db: Reader, today: Day) =>
     .execute()
 
 /** Finds an official with their open account, or else with a closed account, to which work may still be assigned. */
-export const officialWithAccount = (db: Reader, id: string) =>
+export const findOfficialWithAccount = (db: Reader, id: string) =>
   db
     .selectFrom('official')
     .leftJoin('account', 'account.officialId', 'official.id')

@@ -1,7 +1,7 @@
 // The editable wording of the memorandum by which somebody hands over work.
 import {can} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type DocumentBlock, type EditableDocument, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentBlock, type EditableDocument} from '#services/documents'
 import {findResponsibilityHolder} from './handover.read.ts'
 import {handoverPath} from './handover.ts'
 
@@ -12,8 +12,8 @@ const defaultWording = `
 
 type Facts = {orders: string; post: string; blocks: DocumentBlock[]}
 
-export const handoverBody = ({name, unitId}: {name: string; unitId: string}, {orders, post, blocks}: Facts) =>
-  shippedBody({
+export const buildHandoverMemoBody = ({name, unitId}: {name: string; unitId: string}, {orders, post, blocks}: Facts) =>
+  buildBodyFromStandardWording({
     kind: 'work-handover',
     unitId,
     shipped: defaultWording,
@@ -25,7 +25,7 @@ export const handoverBody = ({name, unitId}: {name: string; unitId: string}, {or
  * Makes the wording of the handover memorandum editable. The editor omits the list of responsibilities, because that
  * list differs according to each user's permissions.
  */
-export const editableHandover: EditableDocument = {
+export const editableHandoverMemo: EditableDocument = {
   name: 'work-handover',
   isNeverArchived: true,
   recurringKind: 'work-handover',
@@ -37,7 +37,7 @@ export const editableHandover: EditableDocument = {
   async draft(_, db, id) {
     const giver = await findResponsibilityHolder(db, id)
     if (!giver) return null
-    const {wording} = handoverBody(giver, {orders: 'คำสั่ง …', post: ' …', blocks: [{kind: 'text', text: '…'}]})
+    const {wording} = buildHandoverMemoBody(giver, {orders: 'คำสั่ง …', post: ' …', blocks: [{kind: 'text', text: '…'}]})
     return {title: `บันทึกส่งมอบงานของ ${giver.name}`, wording, names: [giver.name], takesUrgency: true}
   },
 }

@@ -10,7 +10,7 @@ import {catchImportConflicts, ImportConflictError} from './import-conflicts.ts'
 import {type ImportDirectory, loadImportDirectory} from './import-directory.ts'
 import {
   applyOfficialFieldChanges,
-  type ImportEffect,
+  type ImportedOfficialChanges,
   withDeferredOfficialIndexes,
   writeImportBatch,
 } from './import-effect.ts'
@@ -82,8 +82,8 @@ async function prepareAdditions(
   rows: readonly DecryptedRow[],
   {within}: ImportDirectory,
   touched: ConflictingImportRow[],
-): Promise<ImportEffect> {
-  const effect: ImportEffect = {created: [], changed: []}
+): Promise<ImportedOfficialChanges> {
+  const effect: ImportedOfficialChanges = {created: [], changed: []}
   const index = ({content}: DecryptedRow) => nationalIdIndex(keys, content.nationalId)
   const taken = await loadOfficialsByIdIndex(tx.db, rows.map(index), true)
   for (const row of rows) {
@@ -105,8 +105,8 @@ async function prepareChanges(
   rows: readonly DecryptedRow[],
   {within}: ImportDirectory,
   touched: ConflictingImportRow[],
-): Promise<ImportEffect> {
-  const effect: ImportEffect = {created: [], changed: []}
+): Promise<ImportedOfficialChanges> {
+  const effect: ImportedOfficialChanges = {created: [], changed: []}
   const locked = await lockOfficials(
     tx.db,
     rows.map(({officialId}) => officialId ?? ''),

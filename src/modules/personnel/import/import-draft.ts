@@ -13,9 +13,9 @@ import {
   encryptImportRow,
   type ImportRowContent,
   listChangedCells,
-  movedRowFlag,
+  orderControlledChangeFlag,
+  rowHasWarningFlag,
   type UnitNames,
-  warnedRowFlag,
 } from './import-row.ts'
 import type {ImportRowTable} from './tables.ts'
 
@@ -29,7 +29,7 @@ type DraftContext = {
   atOnce?: boolean
 }
 
-export const warningsByRow = ({warnings}: WorkbookReading) => Map.groupBy(warnings, ({row}) => row ?? 0)
+export const groupImportWarningsByRow = ({warnings}: WorkbookReading) => Map.groupBy(warnings, ({row}) => row ?? 0)
 
 /**
  * Builds the stored preview row for a planned row. A new official gets an id now, so that exactly what was previewed is
@@ -80,19 +80,19 @@ function toImportRow(
     outcome,
     columnsTouched:
       buildColumnSet([...cells, ...refused]) |
-      (content.warnings ? warnedRowFlag : 0) |
-      (changesOrderControlledFields(content.changes ?? []) ? movedRowFlag : 0),
+      (content.warnings ? rowHasWarningFlag : 0) |
+      (changesOrderControlledFields(content.changes ?? []) ? orderControlledChangeFlag : 0),
     officialId: official?.id ?? null,
     officialVersion: official?.version ?? null,
     content: encryptImportRow(keys, importId, row, content),
   }
 }
 
-const flagBits = warnedRowFlag | movedRowFlag
+const flagBits = rowHasWarningFlag | orderControlledChangeFlag
 
 export type ImportTally = ImportCounts & {warned: number; columnsChanged: ColumnSet; columnsRefused: ColumnSet}
 
-export const emptyImportTally = (): ImportTally => ({
+export const createEmptyImportTally = (): ImportTally => ({
   created: 0,
   changed: 0,
   unchanged: 0,
@@ -105,7 +105,7 @@ export const emptyImportTally = (): ImportTally => ({
 export function addToImportTally(tally: ImportTally, drafts: readonly ImportRowTable[]): void {
   for (const {outcome, columnsTouched} of drafts) {
     tally[outcome] += 1
-    if (columnsTouched & warnedRowFlag) tally.warned += 1
+    if (columnsTouched & rowHasWarningFlag) tally.warned += 1
     if (outcome === 'changed') tally.columnsChanged |= columnsTouched & ~flagBits
     if (outcome === 'refused') tally.columnsRefused |= columnsTouched & ~flagBits
   }

@@ -5,7 +5,7 @@ import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
 import type {FieldChange} from './import.ts'
 
 /** The officials to add, and those to change, whose rows are locked. */
-export type ImportEffect = {
+export type ImportedOfficialChanges = {
   created: OfficialRow[]
   changed: (OfficialChange & {changes: readonly FieldChange[]})[]
 }
@@ -22,7 +22,11 @@ export const withDeferredOfficialIndexes = (db: Writer, rows: number, write: () 
   )
 
 /** Writes a batch of an import and records an event for each official. */
-export async function writeImportBatch(tx: Tx, importId: string, {created, changed}: ImportEffect): Promise<void> {
+export async function writeImportBatch(
+  tx: Tx,
+  importId: string,
+  {created, changed}: ImportedOfficialChanges,
+): Promise<void> {
   for (const row of created)
     tx.record({
       ...buildImportedEvent(row.id, row.unitId),

@@ -1,13 +1,13 @@
 // An example workbook: the right headings, and two invented officials to overwrite.
 import type {Translate} from '#core'
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
 
 /**
  * Two fictitious officials in fictitious offices. Their national IDs have a valid check digit but begin with 9, which
  * is never issued.
  */
-const exampleOfficials: Record<PersonnelColumnField, WrittenCell>[] = [
+const exampleOfficials: Record<PersonnelColumnField, ExportCellValue>[] = [
   {
     nationalId: '9-0000-00000-01-2',
     title: 'นางสาว',
@@ -52,7 +52,7 @@ const exampleOfficials: Record<PersonnelColumnField, WrittenCell>[] = [
   },
 ]
 
-export const exampleWorkbook = (t: Translate): Promise<Uint8Array> =>
+export const buildExamplePersonnelWorkbook = (t: Translate): Promise<Uint8Array> =>
   writeWorkbook({
     sheet: t('import.guide.sheet'),
     headings: personnelWorkbookColumns.map(({field}) => personnelColumnHeading(field)),

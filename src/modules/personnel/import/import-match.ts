@@ -5,15 +5,15 @@ import type {Keys, Message} from '#lib'
 import {type CellProblem, formatRowPositions, type ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
 import {buildNamesakeKey, findNamesakeFiles} from '../duplicate/duplicate.store.ts'
-import {formerNationalIds} from '../duplicate/former-file.ts'
-import {namesakeMessage} from '../duplicate/namesake.ts'
+import {loadFormerNationalIds} from '../duplicate/former-file.ts'
+import {buildNamesakeWarning} from '../duplicate/namesake.ts'
 import {loadOfficialDegrees, resolveEducationToStore} from '../entry/education.ts'
 import {loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow, recalculateOfficialColumns} from '../official/official-row.ts'
 import {isDepartedStatus, leftService} from '../official/official-status.ts'
 import {loadOverseers} from '../official/overseer.store.ts'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
-import {type AppliedLine, listAppliedOrderLines} from '../order/list/list.store.ts'
+import {type AppliedOrderLine, listAppliedOrderLines} from '../order/list/list.store.ts'
 import {formatOrderNumber} from '../order/order.ts'
 import {findOrderThatSetValue} from '../order/ordered-values.ts'
 import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/columns.ts'
@@ -81,7 +81,7 @@ const isControlledByOrders = (change: FieldChange): boolean =>
 const affectsRetirement = ({field}: FieldChange): boolean => field === 'birthDate' || field === 'enteredOn'
 const isGuarded = (change: FieldChange): boolean => isControlledByOrders(change) || affectsRetirement(change)
 
-function describeOrderConflict(order: AppliedLine) {
+function describeOrderConflict(order: AppliedOrderLine) {
   const day = order.effectiveOn
   // A user who reads this import may not be allowed to know of a secret order.
   const number = order.secret === 1 ? null : formatOrderNumber(order)
@@ -168,7 +168,7 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
     unitIds,
   })
   const warnOfNamesakes = namesakeWarnings(db, ability, table.sheets)
-  const formerIds = await formerNationalIds(db, keys)
+  const formerIds = await loadFormerNationalIds(db, keys)
   for (let from = 0; from < rows.length; from += batchSize) {
     const piece = rows.slice(from, from + batchSize)
     const stored = await loadOfficialsByIdIndex(db, indexes.slice(from, from + batchSize), lock)
@@ -227,7 +227,7 @@ function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[
       const files = stored.get(key)
       if (first !== row.row)
         warn(row, 'surname', {key: 'duplicate.namesake.inFile', values: {row: formatRowPositions([first], sheets)}})
-      else if (files) warn(row, 'surname', namesakeMessage(ability, files))
+      else if (files) warn(row, 'surname', buildNamesakeWarning(ability, files))
     }
   }
 }

@@ -2,8 +2,8 @@
 import type {Ability, Reader, Translate} from '#core'
 import type {ImportRemark} from '#lib/tables'
 import {officialPath} from '../official/official.ts'
-import {visibleOfficials} from '../official/official-records.store.ts'
-import {selectServingInUnits} from './import.store.ts'
+import {loadVisibleOfficialsById} from '../official/official-records.store.ts'
+import {selectServingOfficialsInUnits} from './import.store.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import {formatImportedName} from './import-plan.ts'
 
@@ -19,7 +19,7 @@ export async function listMissingOfficialIds(
   {within, officeOf}: ImportDirectory,
   {people, unitIds}: {people: ReadonlySet<string>; unitIds: ReadonlySet<string>},
 ): Promise<string[]> {
-  const serving = await selectServingInUnits(db, [...within])
+  const serving = await selectServingOfficialsInUnits(db, [...within])
   const missing = serving.filter(({nationalIdIndex}) => !people.has(nationalIdIndex))
   const offices = new Set([...unitIds].map(officeOf))
   const isWhole = missing.length * 2 <= serving.length
@@ -43,7 +43,7 @@ export async function buildMissingOfficialsCallout(
 ) {
   const values = remarks.find(({problem}) => problem.key === missingOfficialsMessageKey)?.problem.values
   if (!values) return null
-  const people = await visibleOfficials(db, ability, String(values.ids).split(','))
+  const people = await loadVisibleOfficialsById(db, ability, String(values.ids).split(','))
   const named = [...people.values()].map((each) => ({text: formatImportedName(each), href: officialPath(each.id)}))
   const count = Number(values.count) - named.length
   const items = [...named, ...(count > 0 ? [{text: t('import.page.moreWarnings', {count}), href: null}] : [])]

@@ -4,13 +4,13 @@ import type {Reader} from '#core'
 import {invalid, type Refusal} from '#lib'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {countMovedImportRows} from './import.store.ts'
+import {countOrderControlledChangeRows} from './import.store.ts'
 
 /**
  * An exceeded import limit: the number of rows that change fields reserved for orders, and the number that the office
  * allows.
  */
-export type MoveLimitExcess = {rows: number; allowed: number}
+export type ExceededImportChangeLimit = {rows: number; allowed: number}
 
 /**
  * Checks whether an import changes the position, pay or status of more officials than the setting `imports.movedRows`
@@ -19,11 +19,11 @@ export type MoveLimitExcess = {rows: number; allowed: number}
 export async function checkImportMoveLimit(
   {db, today}: {db: Reader; today: Day},
   importId: string,
-): Promise<MoveLimitExcess | null> {
-  const rows = await countMovedImportRows(db, importId)
+): Promise<ExceededImportChangeLimit | null> {
+  const rows = await countOrderControlledChangeRows(db, importId)
   const allowed = await readSetting(db, 'imports.movedRows', today)
   return rows > allowed ? {rows, allowed} : null
 }
 
-export const orderRequiredRefusal = (values: MoveLimitExcess): Refusal =>
+export const orderRequiredRefusal = (values: ExceededImportChangeLimit): Refusal =>
   invalid([{field: '', message: {key: 'import.problem.orderNeeded', values}}])

@@ -29,7 +29,7 @@ import {findUploaderOffice} from '../workbook/office.ts'
 import {parseOfficialSheets, type WorkbookParseOptions} from '../workbook/read-officials.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
-import {newImport} from './import.actions.ts'
+import {buildNewImportRecord} from './import.actions.ts'
 import {imports, insertImport, insertImportRows} from './import.store.ts'
 import {type ImportCounts, serializeSheets} from './import.ts'
 import {retryOnDuplicateOfficial} from './import-apply.ts'
@@ -40,10 +40,10 @@ import {
   addToImportTally,
   buildImportRow,
   buildRejectedImportRow,
-  emptyImportTally,
-  warningsByRow,
+  createEmptyImportTally,
+  groupImportWarningsByRow,
 } from './import-draft.ts'
-import {type ImportEffect, withDeferredOfficialIndexes, writeImportBatch} from './import-effect.ts'
+import {type ImportedOfficialChanges, withDeferredOfficialIndexes, writeImportBatch} from './import-effect.ts'
 import {type PlannedImportRow, planImportRows} from './import-match.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
 import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
@@ -223,11 +223,11 @@ async function importParsedWorkbook(
 ): Promise<ImportReport> {
   const {rows, refused, table} = reading
   const importId = newId()
-  const warnings = warningsByRow(reading)
+  const warnings = groupImportWarningsByRow(reading)
   const context = {keys, importId, namesOf: directory.namesOf, warnings, atOnce: true}
   const reporter = createReporter(tx, reading, directory, answers, translator(lang))
-  const tally = emptyImportTally()
-  const begun = await newImport(tx, keys, {id: importId, fileName, fileId: null})
+  const tally = createEmptyImportTally()
+  const begun = await buildNewImportRecord(tx, keys, {id: importId, fileName, fileId: null})
   await insertImport(tx.db, begun)
   const refusals = refused.map((row) => buildRejectedImportRow(row, context))
   addToImportTally(tally, refusals)
@@ -273,8 +273,8 @@ function buildEffect(
   drafts: readonly ImportRowTable[],
   keys: Keys,
   now: string,
-): ImportEffect {
-  const effect: ImportEffect = {created: [], changed: []}
+): ImportedOfficialChanges {
+  const effect: ImportedOfficialChanges = {created: [], changed: []}
   for (const [at, row] of planned.entries()) {
     if (row.outcome === 'created') {
       const {official, nationalIdIndex} = row

@@ -1,11 +1,18 @@
 // Decides what a row of the workbook changes in the register. Reads and writes nothing itself.
 
 import type {CellProblem, ImportRemark} from '#lib/tables'
-import {fullName, numberKey, plainNumber, samePhone, sameText, searchText} from '#thai'
+import {
+  buildNormalisedSearchText,
+  fullName,
+  isSameNormalisedText,
+  isSamePhoneNumber,
+  normaliseIdentifierNumber,
+  toIdentifierComparisonKey,
+} from '#thai'
 import {civilServant} from '../official/official.ts'
 import {type OfficialValues, pickOfficialValues} from '../official/official-row.ts'
-import {levelBelongsTo, readPositionLevel} from '../position/position-level.ts'
-import {missingPositionFieldProblems} from '../workbook/civil-position.ts'
+import {isLevelOfPositionType, readPositionLevel} from '../position/position-level.ts'
+import {listMissingPositionFieldProblems} from '../workbook/civil-position.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {ParsedOfficial, ParsedOfficialRow} from '../workbook/reading.ts'
 import type {FieldChange, OfficialValueField} from './import.ts'
@@ -83,13 +90,13 @@ export const rejectImportRow = (
   ],
 })
 
-const isSameText = (one: string, other: string) => searchText(one) === searchText(other)
+const isSameText = (one: string, other: string) => buildNormalisedSearchText(one) === buildNormalisedSearchText(other)
 
 const comparisons: Partial<Record<OfficialValueField, (stored: string, written: string) => boolean>> = {
-  positionNumber: (one, other) => numberKey(one) === numberKey(other),
+  positionNumber: (one, other) => toIdentifierComparisonKey(one) === toIdentifierComparisonKey(other),
   positionTitle: isSameText,
   education: isSameText,
-  phone: samePhone,
+  phone: isSamePhoneNumber,
 }
 
 /**
@@ -101,7 +108,7 @@ function isSame(field: OfficialValueField, stored: OfficialValues, official: Par
   const other = official[field]
   if (one === other || typeof one !== 'string' || typeof other !== 'string') return one === other
   if (field === 'positionTitle' && isSameText(one, other + official.positionLevel)) return true
-  return (comparisons[field] ?? sameText)(one, other)
+  return (comparisons[field] ?? isSameNormalisedText)(one, other)
 }
 
 /**
@@ -112,7 +119,7 @@ function positionNumberWarnings(
   {row, official: {positionNumber: number}}: ParsedOfficialRow,
   {positionNumber: stored}: OfficialValues,
 ): ImportRemark[] {
-  if (number === stored || number === null || stored === null || number === plainNumber(stored)) return []
+  if (number === stored || number === null || stored === null || number === normaliseIdentifierNumber(stored)) return []
   const problem = {key: 'workbook.positionNumber.otherWriting', values: {number, stored}}
   return [{row, column: personnelColumnHeading('positionNumber'), problem}]
 }
@@ -148,7 +155,7 @@ function unfilledCells(
   const unfilled = read.unfilled.filter(
     (field) => newValues[field as OfficialValueField] === null && (!isOne || read.present.includes(field)),
   )
-  return missingPositionFieldProblems({...read, unfilled})
+  return listMissingPositionFieldProblems({...read, unfilled})
 }
 
 /**
@@ -159,7 +166,7 @@ function mismatchedLevel(
   {row, present}: ParsedOfficialRow,
   {positionType, positionLevel}: OfficialValues,
 ): CellProblem[] {
-  if (positionType === null || positionLevel === null || levelBelongsTo(positionLevel, positionType)) return []
+  if (positionType === null || positionLevel === null || isLevelOfPositionType(positionLevel, positionType)) return []
   const read = readPositionLevel(positionLevel, positionType)
   if (read.ok) return []
   const isLevel = present.includes('positionLevel')

@@ -3,7 +3,7 @@
 import {type Deps, transact} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
 import type {CellProblem, ImportRemark} from '#lib/tables'
-import {loadUploadedFile, saveImportReading} from '#services/imports'
+import {loadUploadedFile, saveImportParseResult} from '#services/imports'
 import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
@@ -16,9 +16,9 @@ import {
   addToImportTally,
   buildImportRow,
   buildRejectedImportRow,
-  emptyImportTally,
+  createEmptyImportTally,
+  groupImportWarningsByRow,
   type ImportTally,
-  warningsByRow,
 } from './import-draft.ts'
 import {planImportRows} from './import-match.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
@@ -45,12 +45,12 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
     today: deps.clock.today(),
   })
   if (reading.read === 0 && reading.problems.length > 0)
-    return finishPreview(deps, run, row, reading, emptyImportTally())
+    return finishPreview(deps, run, row, reading, createEmptyImportTally())
   progress(parsingProgressShare, {key: 'import.doing.comparing', values: {rows: reading.read}})
-  const warnings = warningsByRow(reading)
+  const warnings = groupImportWarningsByRow(reading)
   const cleared = createClearedValueCounter(directory.namesOf)
   const context = {keys: deps.keys, importId, namesOf: directory.namesOf, warnings}
-  const tally = emptyImportTally()
+  const tally = createEmptyImportTally()
   const write = async (drafts: ImportRowTable[]) => {
     addToImportTally(tally, drafts)
     await transact(deps, caller, (tx) => insertImportRows(tx.db, drafts))
@@ -132,7 +132,7 @@ async function finishPreview(
       readAt: tx.now,
     } as const
     await imports.change(tx, row, read, state, {after: {created, changed, unchanged, refused}})
-    await saveImportReading(tx, deps.keys, row.id, reading.table)
+    await saveImportParseResult(tx, deps.keys, row.id, reading.table)
     await run.conclude(tx, result)
   })
   return result

@@ -45,13 +45,13 @@ const bits = new Map<string, ColumnSet>(
   personnelWorkbookColumns.flatMap(({field, heading}, at) => [[field, 1 << at] as const, [heading, 1 << at] as const]),
 )
 
-export const warnedRowFlag: ColumnSet = 1 << personnelWorkbookColumns.length
+export const rowHasWarningFlag: ColumnSet = 1 << personnelWorkbookColumns.length
 
 /**
  * The flag bit for a row that replaces a value which normally only orders change. Filling in an empty field does not
  * count.
  */
-export const movedRowFlag: ColumnSet = 1 << (personnelWorkbookColumns.length + 1)
+export const orderControlledChangeFlag: ColumnSet = 1 << (personnelWorkbookColumns.length + 1)
 
 const changedByOrders = new Set<string>([
   'positionNumber',

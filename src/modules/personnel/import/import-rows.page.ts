@@ -2,7 +2,7 @@
 import {type Reader, type Translate, translator} from '#core'
 import type {Keys, Message} from '#lib'
 import {decodeRowPosition} from '#lib/tables'
-import {isNationalId, type Lang, maskNationalId, plainNumber} from '#thai'
+import {isNationalId, type Lang, maskNationalId, normaliseIdentifierNumber} from '#thai'
 import {buildPager, formModel, withQuery} from '#web'
 import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
 import {type ImportRowQuery, selectImportRows} from './import.store.ts'
@@ -14,8 +14,8 @@ import {
   type ImportRowContent,
   listChangedCells,
   listColumnsInSet,
+  rowHasWarningFlag,
   type UnitNames,
-  warnedRowFlag,
 } from './import-row.ts'
 import {formatImportValue} from './import-value.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
@@ -41,7 +41,7 @@ const pageSize = 50
 export async function loadImportPreviewRows({db, keys}: RowDeps, row: ImportTable, query: Query): Promise<RowsRead> {
   const {id} = row
   const filter = readFilter(row, query)
-  const touched = filter.view === 'warned' ? warnedRowFlag : columnsOf(filter)
+  const touched = filter.view === 'warned' ? rowHasWarningFlag : columnsOf(filter)
   const found = await loadTabRows(db, id, filter, {touched, after: filter.after, limit: pageSize + 1})
   const rows = found.slice(0, pageSize).map((row) => decryptRow(keys, row))
   return {filter, rows, more: found.length > pageSize}
@@ -81,7 +81,7 @@ function firstView({created, changed, refused}: ImportTable): View {
 function readFilter(row: ImportTable, query: Query): RowFilter {
   const text = (name: string) => (typeof query[name] === 'string' ? query[name] : '')
   const number = (input: string) => (/^\d{1,9}$/.test(input) ? Number(input) : 0)
-  const sought = number(plainNumber(text('q')))
+  const sought = number(normaliseIdentifierNumber(text('q')))
   return {
     // A search by row number uses the tab of all rows, because the row may have any outcome.
     view: views.find((view) => view === text('view')) ?? (sought > 0 ? 'all' : firstView(row)),

@@ -1,8 +1,8 @@
 import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
 import {calculateUploadExpiry, deleteUploadedFile, type ImportHandler} from '#services/imports'
-import {isJobActive, jobProgress, scheduleJob} from '#services/jobs'
-import {editableUnits, findUploaderOffice} from '../workbook/office.ts'
+import {isJobActive, loadJobProgress, scheduleJob} from '#services/jobs'
+import {findUploaderOffice, listHrManagedUnitIds} from '../workbook/office.ts'
 import {deleteImportRows, imports, insertImport} from './import.store.ts'
 import {type ImportAction, importJobs, importPath, importsPath, isImportActionAllowed} from './import.ts'
 import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
@@ -19,7 +19,7 @@ export function decryptImportFileName(keys: Pick<Keys, 'field'>, {fileName}: Pic
 }
 
 /** A new import before its file is read. */
-export async function newImport(
+export async function buildNewImportRecord(
   tx: Tx,
   keys: Pick<Keys, 'field'>,
   {id, fileName, fileId}: Pick<ImportTable, 'id' | 'fileName' | 'fileId'>,
@@ -61,13 +61,15 @@ export async function newImport(
  * importing user maintains exactly one unit; the command line maintains all units.
  */
 const homeUnit = async ({db, actor}: Pick<Tx, 'actor'> & {db: Reader}): Promise<string | null> =>
-  actor.kind === 'account' && editableUnits(actor).length !== 1 ? null : (await findUploaderOffice(db, actor)).unitId
+  actor.kind === 'account' && listHrManagedUnitIds(actor).length !== 1
+    ? null
+    : (await findUploaderOffice(db, actor)).unitId
 
 /**
  * Builds the upload handler for personnel workbooks, which creates an import and schedules a job to parse the file.
  * @throws Refusal `forbidden`
  */
-export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller): Promise<ImportHandler> {
+export async function createPersonnelImportHandler({db, keys}: Deps, {actor, ability}: Caller): Promise<ImportHandler> {
   if (!canSome(ability, 'create', 'Official')) throw forbidden()
   const unitId = await homeUnit({db, actor})
   return {
@@ -76,7 +78,7 @@ export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller
     keptWith: (subjectId) => ({subject: 'Import', subjectId, unitId}),
     async later(tx, {id, name: fileName, again}) {
       if (again) return {location: await scheduleImportJob(tx, {id, version: null}, 'preview')}
-      const row = await newImport(tx, keys, {id, fileName, fileId: id})
+      const row = await buildNewImportRecord(tx, keys, {id, fileName, fileId: id})
       await insertImport(tx.db, {...row, jobId: await enqueueJob(tx, 'preview', id)})
       imports.tell(tx, row, 'uploaded')
       return {location: importPath(id), flash: {key: 'import.said.uploaded'}}
@@ -95,7 +97,7 @@ type VersionedId = {id: string; version: number | null}
  */
 async function lockImportForAction(tx: Tx, {id, version}: VersionedId, verb: ImportAction): Promise<ImportTable> {
   const row = await imports.lockForUpdate(tx, id, verb, null)
-  const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
+  const job = row.jobId ? await loadJobProgress(tx.db, row.jobId) : null
   if (isJobActive(job)) throw conflict('import.problem.underWay')
   if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
   if (!isImportActionAllowed(verb, row.state)) throw conflict(`import.problem.not.${verb}`)

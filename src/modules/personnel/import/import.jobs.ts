@@ -3,7 +3,7 @@
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {deleteImportWithFile} from './import.actions.ts'
-import {expiredImports} from './import.store.ts'
+import {listExpiredImports} from './import.store.ts'
 import {applyImport} from './import-apply.ts'
 import {previewImport} from './import-preview.ts'
 import {reverseImport} from './import-reverse.ts'
@@ -21,7 +21,7 @@ const forget: JobRunner = async (deps, {caller, signal}) => {
   let forgotten = 0
   for (;;) {
     if (signal.aborted) return null
-    const imports = await expiredImports(deps.db, deps.clock.now(), batchSize)
+    const imports = await listExpiredImports(deps.db, deps.clock.now(), batchSize)
     if (imports.length === 0) return {forgotten}
     for (const row of imports) await transact(deps, caller, (tx) => deleteImportWithFile(tx, row, 'forgotten'))
     forgotten += imports.length

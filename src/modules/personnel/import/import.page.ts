@@ -10,7 +10,7 @@ import {ordersPath} from '../order/order.ts'
 import {type ImportAction, type ImportState, importPath, importsPath, isImportActionAllowed} from './import.ts'
 import {clearedValuesMessageKey} from './import-cleared.ts'
 import {missingOfficialsMessageKey} from './import-missing.ts'
-import type {MoveLimitExcess} from './import-moves.ts'
+import type {ExceededImportChangeLimit} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
 const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
@@ -85,7 +85,7 @@ type ImportPageInput = {
   fileName: string
   job: JobProgress | null
   touched: {count: number; rows: ConflictingRowView[]} | null
-  tooMany: MoveLimitExcess | null
+  tooMany: ExceededImportChangeLimit | null
   unanswered: number
   ability: Ability
   t: Translate

@@ -10,7 +10,7 @@ import {
   loadUploadedFile,
   tableUploadField,
 } from '#services/imports'
-import {isJobActive, jobProgress} from '#services/jobs'
+import {isJobActive, loadJobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {
@@ -24,7 +24,7 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
-import {visibleOfficials} from '../official/official-records.store.ts'
+import {loadVisibleOfficialsById} from '../official/official-records.store.ts'
 import {countUnregisteredPositions} from '../position/position-fill.store.ts'
 import {positionsFromOfficialsPath} from '../position/position-import.ts'
 import {readWorkbookRowCells} from '../workbook/cells-of-rows.ts'
@@ -34,7 +34,7 @@ import {type ConflictingRowView, importPage, importStatusBadge, parseImportWarni
 import {imports, listVisibleImports} from './import.store.ts'
 import {importPath, importsPath, isImportActionAllowed, parseImportSheetNames} from './import.ts'
 import {loadImportDirectory} from './import-directory.ts'
-import {exampleWorkbook} from './import-example.ts'
+import {buildExamplePersonnelWorkbook} from './import-example.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
 import {checkImportMoveLimit} from './import-moves.ts'
 import {formatImportedName} from './import-plan.ts'
@@ -53,7 +53,7 @@ async function loadConflictViews(
   const {count, rows} = readJson(touched)
   const shown = rows.slice(0, maxShownConflicts)
   const ids = shown.map(({officialId}) => officialId).filter((id) => id !== '')
-  const officials = await visibleOfficials(db, ability, ids)
+  const officials = await loadVisibleOfficialsById(db, ability, ids)
   const events = await latestEvents(db, 'Official', [...officials.keys()])
   return {
     count,
@@ -190,7 +190,7 @@ async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {
 async function loadImport(ctx: Ctx, deps: Deps) {
   const row = await load(ctx, deps)
   const {caller, lang} = ctx.state
-  const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
+  const job = row.jobId ? await loadJobProgress(deps.db, row.jobId) : null
   const {namesOf} = await loadImportDirectory(deps.db, caller.ability)
   const t = translatorFor(ctx)
   const seen = {row, fileName: decryptImportFileName(deps.keys, row), job, ability: caller.ability, t, lang}
@@ -217,7 +217,7 @@ async function loadImport(ctx: Ctx, deps: Deps) {
 async function sendExample(ctx: Ctx): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'create', 'Official')) throw forbidden()
   const t = translatorFor(ctx)
-  sendWorkbook(ctx, t('import.guide.exampleName'), await exampleWorkbook(t))
+  sendWorkbook(ctx, t('import.guide.exampleName'), await buildExamplePersonnelWorkbook(t))
 }
 
 /**

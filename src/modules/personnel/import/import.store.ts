@@ -3,7 +3,7 @@ import {sql} from 'kysely'
 import {type Ability, entity, insertMany, type Reader, readInBatches, type Writer} from '#core'
 import {leftService} from '../official/official-status.ts'
 import {type ConflictingImportRow, type ImportOutcome, importPath} from './import.ts'
-import {type ColumnSet, movedRowFlag} from './import-row.ts'
+import {type ColumnSet, orderControlledChangeFlag} from './import-row.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
 export const imports = entity('import', {
@@ -32,7 +32,7 @@ export const listVisibleImports = (
     .limit(sql.lit(limit))
     .execute()
 
-export const expiredImports = (db: Reader, now: string, limit: number): Promise<ImportTable[]> =>
+export const listExpiredImports = (db: Reader, now: string, limit: number): Promise<ImportTable[]> =>
   db.selectFrom('import').selectAll().where('expiresAt', '<=', now).orderBy('expiresAt').limit(sql.lit(limit)).execute()
 
 export const insertImportRows = (db: Writer, rows: ImportRowTable[]): Promise<void> => insertMany(db, 'importRow', rows)
@@ -82,13 +82,13 @@ export const selectImportRows = (
     .execute()
 
 /** Counts the rows of an import that change a field which normally only orders change. */
-export async function countMovedImportRows(db: Reader, importId: string): Promise<number> {
+export async function countOrderControlledChangeRows(db: Reader, importId: string): Promise<number> {
   const {rows} = await db
     .selectFrom('importRow')
     .select(({fn}) => fn.countAll<number>().as('rows'))
     .where('importId', '=', importId)
     .where('outcome', '=', 'changed')
-    .where(sql<boolean>`(columns_touched & ${sql.lit(movedRowFlag)}) <> 0`)
+    .where(sql<boolean>`(columns_touched & ${sql.lit(orderControlledChangeFlag)}) <> 0`)
     .executeTakeFirstOrThrow()
   return Number(rows)
 }
@@ -120,7 +120,7 @@ export async function selectConflictingImportRows(
   return rows.map(({sheetRow, officialId}) => ({row: sheetRow, officialId: officialId ?? ''}))
 }
 
-export function selectServingInUnits(db: Reader, unitIds: string[]) {
+export function selectServingOfficialsInUnits(db: Reader, unitIds: string[]) {
   const serving = db
     .selectFrom('official')
     .select(['id', 'unitId', 'nationalIdIndex'])

@@ -2,7 +2,7 @@
 
 import type {DefineAbilities} from '#core'
 import {readJson} from '#lib'
-import {registrars} from '../abilities.ts'
+import {personnelRegisterRoles} from '../abilities.ts'
 import type {OfficialValues} from '../official/official-row.ts'
 
 export const importJobs = {
@@ -59,9 +59,9 @@ export type ConflictingImportRow = {row: number; officialId: string}
  * undo other users' imports within the role's scope.
  */
 export const importAbilities: DefineAbilities = ({actor, allow, has, units}) => {
-  if (actor.accountId === null || !has(...registrars)) return
+  if (actor.accountId === null || !has(...personnelRegisterRoles)) return
   // An import has no unit if the user who uploaded it maintained several units.
-  const inScope = [{unitId: {$in: units(...registrars)}}, {unitId: null}]
+  const inScope = [{unitId: {$in: units(...personnelRegisterRoles)}}, {unitId: null}]
   allow(['read', 'preview', 'apply', 'reverse', 'remove'], 'Import', {accountId: actor.accountId, $or: inScope})
   if (has('hr-head')) allow(['read', 'reverse'], 'Import', {unitId: {$in: units('hr-head')}})
 }

@@ -3,7 +3,7 @@
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {postingsInForce} from '../official/official-batch.store.ts'
+import {loadStartedPostingsByOfficial} from '../official/official-batch.store.ts'
 import {
   type OfficialRow,
   type OfficialValues,
@@ -40,7 +40,7 @@ export async function restoreOfficials(
 ): Promise<void> {
   const ids = restored.map(({row}) => row.id)
   for (const table of datedTables) await inBatches(ids, (batch) => restoreDated(db, table, batch, since, now))
-  const postings = await postingsInForce(db, ids)
+  const postings = await loadStartedPostingsByOfficial(db, ids)
   await updateOfficialRows(
     db,
     restored.map(({row, values, retiresOn}) => {

@@ -2,7 +2,7 @@
 
 import type {Actor, Office, Reader} from '#core'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {officeHolders} from '../office-holders.store.ts'
+import {listOfficeHoldersFromRegister} from '../office-holders.store.ts'
 import type {DirectoryUnit, UnitDirectory} from '../unit/unit-directory.ts'
 import {countUnbrokenLeaveDays, type LeaveRequest} from './balance.ts'
 import type {LawDeps, LeaveLaw} from './law.ts'
@@ -53,7 +53,12 @@ export async function determineLeaveApprover(
   const office = directory.get(unit.officeId)?.kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
   const byRole = actor.grants.some(({role, scopeId}) => role === office && scopeId === unit.officeId)
   if (byRole && actor.officialId === person.id) return 'governor'
-  const heads = await officeHolders(db, {office, unitId: unit.officeId, from: request.askedOn, to: request.askedOn})
+  const heads = await listOfficeHoldersFromRegister(db, {
+    office,
+    unitId: unit.officeId,
+    from: request.askedOn,
+    to: request.askedOn,
+  })
   // `heads` also includes people who act for the heads of other units, so the unit is compared too.
   return heads.some(({officialId, unitId}) => officialId === person.id && unitId === unit.officeId)
     ? 'governor'

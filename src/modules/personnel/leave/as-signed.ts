@@ -4,11 +4,11 @@
 import type {Deps, Reader} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {
+  buildSignatureBlockLines,
+  findSignerTitleLines,
   listEligibleSigners,
   loadOfficeNames,
   pickLikelySigner,
-  signatureLines,
-  signerPostLines,
 } from '#services/approvals'
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
@@ -65,7 +65,7 @@ async function actingSigner(deps: FormDeps, person: LeavePerson, {approver, deci
   const holders = await listEligibleSigners(deps, deps.db, step, decidedOn ?? deps.clock.today())
   const signer = decidedByName ? holders.find(({name}) => isSameName(name, decidedByName)) : pickLikelySigner(holders)
   if (!signer?.mandate || signer.officialId === person.id) return null
-  const [, ...lines] = signatureLines(
+  const [, ...lines] = buildSignatureBlockLines(
     signer.name,
     office,
     signer.mandate,
@@ -79,7 +79,7 @@ async function deciderPost(deps: FormDeps, unitId: string, {approver, decidedOn:
   const directory = await loadUnitDirectoryOnDate(deps.db)
   const unit = directory.get(findLeaveApprovingUnit({approver, unitId}, directory) ?? '')
   if (!unit || !day || !decidedByName) return []
-  return signerPostLines(deps, deps.db, decidedByName, [findUnitHeadOffice(unit), 'deputy-governor', 'governor'], {
+  return findSignerTitleLines(deps, deps.db, decidedByName, [findUnitHeadOffice(unit), 'deputy-governor', 'governor'], {
     unitId: unit.id,
     day,
   })

@@ -18,15 +18,15 @@ import {halfDaysToDays} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
 import {findFiscalHalfYear, fiscalPeriod, isIllness, type LeaveKind} from './leave.ts'
 import {
-  countLeaveDaysWithoutForms,
-  countVacationWithoutForms,
+  countLeaveDaysOnlyInAgencyTotals,
+  countVacationOnlyInAgencyTotals,
   filterPersonLeave,
   findHalfYearTotal,
   findLastServiceBreak,
-  isLeaveYearComplete,
-  isVacationComplete,
+  isLeaveYearFullyRecorded,
+  isVacationFullyRecorded,
   type LeavePerson,
-  leavesInYear,
+  listLeaveInFiscalYear,
   servedElsewhereDuring,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
@@ -65,15 +65,15 @@ export function sumLeaveDaysOnForms(
  * declared that year's leave records complete.
  */
 export const isLeaveUsageKnown = (person: LeavePerson, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
-  leavesInYear(person, year).some((leave) => toLeaveLimitKind(leave.kind) === kind) ||
+  listLeaveInFiscalYear(person, year).some((leave) => toLeaveLimitKind(leave.kind) === kind) ||
   (kind === 'vacation'
-    ? isVacationComplete(person, year)
-    : isLeaveYearComplete(person, year) &&
-      (!isSickOrPersonalLeave(kind) || countLeaveDaysWithoutForms(person, year, calendar) === 0))
+    ? isVacationFullyRecorded(person, year)
+    : isLeaveYearFullyRecorded(person, year) &&
+      (!isSickOrPersonalLeave(kind) || countLeaveDaysOnlyInAgencyTotals(person, year, calendar) === 0))
 
 export const countLeaveDaysUsed = (person: LeavePerson, kind: LeaveKind, year: number, law: LeaveLaw): number =>
   sumLeaveDaysOnForms(person, kind, year, law) +
-  (kind === 'vacation' ? countVacationWithoutForms(person, year, law.calendar) : 0)
+  (kind === 'vacation' ? countVacationOnlyInAgencyTotals(person, year, law.calendar) : 0)
 
 type Bounds = {min: number; max: number}
 
@@ -99,7 +99,7 @@ export function calculateVacationEntitlement(
   if (rightFrom >= from || (isEmployee(person) && !hasServed('carriedAfterYears')))
     return {fresh, carried: 0, min: 0, max: 0}
   const maxDays = number(!isEmployee(person) && hasServed('longYears') ? 'mostDaysLong' : 'mostDays')
-  const left = vacationLeft(person, year - 1, law)
+  const left = calculateYearEndVacationLeft(person, year - 1, law)
   const min = Math.max(0, Math.min(left.min, maxDays - fresh))
   const max = Math.max(0, Math.min(left.max, maxDays - fresh))
   return {fresh, carried: min === max ? min : null, min, max}
@@ -109,12 +109,16 @@ export function calculateVacationEntitlement(
  * Calculates the range of vacation days left on 30 September. The figure that the agency reported (`sent`) applies,
  * unless the recorded forms leave fewer days.
  */
-export function vacationLeft(person: LeavePerson, year: number, law: LeaveLaw): Bounds & {sent: number | null} {
+export function calculateYearEndVacationLeft(
+  person: LeavePerson,
+  year: number,
+  law: LeaveLaw,
+): Bounds & {sent: number | null} {
   const sent = halfDaysToDays(findHalfYearTotal(person, findFiscalHalfYear(fiscalPeriod(year).to))?.vacationLeftHalves)
   const used = countLeaveDaysUsed(person, 'vacation', year, law)
   if (sent !== null && used === 0) return {sent, min: sent, max: sent}
   const isKnown = servedElsewhereDuring(person, fiscalPeriod(year))
-    ? isVacationComplete(person, year)
+    ? isVacationFullyRecorded(person, year)
     : isLeaveUsageKnown(person, 'vacation', year, law)
   if (sent === null && !isKnown) return {sent, min: 0, max: Infinity}
   const before = calculateVacationEntitlement(person, year, law)
@@ -191,7 +195,7 @@ export function buildLeaveRequestFacts(
     isSickOrPersonalLeave(limit) || limit === 'vacation'
       ? calculateLeaveBalance(person, limit, year, law).days - daysInYear
       : -1
-  const withoutForms = limit === 'vacation' ? countVacationWithoutForms : countLeaveDaysWithoutForms
+  const withoutForms = limit === 'vacation' ? countVacationOnlyInAgencyTotals : countLeaveDaysOnlyInAgencyTotals
   const isUncertain = spare >= 0 && withoutForms(person, year, law.calendar) > spare
   return {
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},

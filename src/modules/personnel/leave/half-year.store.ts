@@ -6,7 +6,7 @@ import {pluckIds, readJson, sumCounts} from '#lib'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Calendar, type Day} from '#thai'
-import {servesElsewhere} from '../official/official-status.ts'
+import {servingElsewhereStatus} from '../official/official-status.ts'
 import {listServiceBreaks, overlapsServiceBreak} from '../official/tenure/index.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {
@@ -85,7 +85,7 @@ export function sumLeaveFormFigures(leaves: readonly LeaveTable[], calendar: Cal
  * Returns how much leave had been entered as individual forms when an agency's half-year total was saved. Earlier
  * releases did not store this figure, so it is then calculated from the forms entered before the total.
  */
-export function readFormFiguresInTotal(
+export function readLeaveIncludedInAgencyTotal(
   total: LeaveTotalTable,
   leaves: readonly LeaveTable[],
   calendar: Calendar,
@@ -96,7 +96,7 @@ export function readFormFiguresInTotal(
   return sumLeaveFormFigures(earlier, calendar, half)
 }
 
-export const parseStatementAuthorIds = ({makerIds}: {makerIds: string | null}): string[] =>
+export const parseLeaveStatementAuthorIds = ({makerIds}: {makerIds: string | null}): string[] =>
   readJson<string[]>(makerIds ?? '[]')
 
 /** The sources of an official's half-year figures. `leaves` contains the approved leave, sorted by start date. */
@@ -117,7 +117,7 @@ export function calculateHalfYearLeave(
   const isKnown = (isComplete || own.days > 0) && own.isCountable
   const contradictions: LeaveTotalMismatch[] = []
   const laterForms: LeaveTotalMismatch[] = []
-  const included = total && leaves.length > 0 ? readFormFiguresInTotal(total, leaves, calendar, half) : null
+  const included = total && leaves.length > 0 ? readLeaveIncludedInAgencyTotal(total, leaves, calendar, half) : null
   function agreed(figure: LeaveTotalMismatch['figure'], sent: number | null, recorded: number | null) {
     if (sent === null || recorded === null) return sent ?? recorded
     if (sent < recorded) {
@@ -161,7 +161,7 @@ async function elsewhereDuring(db: Reader, period: LeaveDateRange): Promise<Set<
   const byOfficial = [...Map.groupBy(rows, ({officialId}) => officialId)]
   return new Set(
     byOfficial.flatMap(([id, own]) =>
-      overlapsServiceBreak(listServiceBreaks('', own, servesElsewhere), period) ? id : [],
+      overlapsServiceBreak(listServiceBreaks('', own, servingElsewhereStatus), period) ? id : [],
     ),
   )
 }
@@ -178,7 +178,7 @@ export async function loadHalfYearLeave(
   const calendar = await holidayCalendar(db)
   const directory = await loadUnitDirectoryOnDate(db)
   const makers = new Map(
-    (await selectLeaveStatements(db, halfYear.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]),
+    (await selectLeaveStatements(db, halfYear.from)).map((row) => [row.unitId, parseLeaveStatementAuthorIds(row)]),
   )
   const leaves = new Map<string, LeaveTable[]>()
   const totals = new Map<string, LeaveTotalTable>()

@@ -1,5 +1,5 @@
 import type {DefineAbilities, Mandate} from '#core'
-import {registrars} from '../abilities.ts'
+import {personnelRegisterRoles} from '../abilities.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -23,7 +23,7 @@ export const mandateCoversLeave = ({matters}: Mandate) => matters === null
  * Defines who may read, request, decide and record leave. No one may decide or record their own leave or leave totals.
  */
 export const leaveAbilities: DefineAbilities = ({actor, allow, forbid, units, mandates}) => {
-  allow(['read', 'record'], 'OfficialLeave', {unitId: {$in: units(...registrars)}})
+  allow(['read', 'record'], 'OfficialLeave', {unitId: {$in: units(...personnelRegisterRoles)}})
   allow(['read', 'decide'], 'OfficialLeave', {unitId: {$in: units(...leaveApproverRoles)}})
   for (const {mandate, units: reached, provinces} of mandates()) {
     // Ignore a province-wide mandate unless it is for the governor or a deputy governor. Permission to decide leave for

@@ -1,7 +1,7 @@
 // Actions that request leave, record it from paper or from the audit schedule, and decide, cancel or correct it.
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {buildOfficeAuthority} from '#services/approvals'
+import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
   buildRecordingContext,
   noteSignature,
@@ -12,7 +12,7 @@ import {
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
 import type {Input, VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {isOwnFile, listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {determineLeaveApprover, findUnitHeadOffice} from './approver.ts'
@@ -35,7 +35,7 @@ import {
   type leaveSignatureFields,
   toLeaveColumns,
 } from './leave.fields.ts'
-import {leaves, removeLeave, visibleLeave} from './leave.store.ts'
+import {findVisibleLeave, leaves, removeLeave} from './leave.store.ts'
 import {officialLeavePath} from './leave.ts'
 import {loadLeavePeople, lockOfficialForLeave} from './person.store.ts'
 import {
@@ -76,7 +76,7 @@ export async function loadLeaveSigningAuthority(
     .flatMap((id) => directory.get(id ?? '') ?? [])
     .map((unit) => {
       const offices = unit.kind === 'province' ? (['governor', 'deputy-governor'] as const) : [findUnitHeadOffice(unit)]
-      return buildOfficeAuthority(typing, {offices, unitId: unit.id, matter: 'leave'})
+      return buildSigningPolicyForOffices(typing, {offices, unitId: unit.id, matter: 'leave'})
     })
   return {
     holders: async (day) => (await Promise.all(powers.map(({holders}) => holders(day)))).flat(),
@@ -124,7 +124,7 @@ type LeaveDeps = Deps & {lang: Lang}
 
 export function validateLeaveOverlap({leaves}: LeavePerson, leave: Leave): Problem[] {
   const there = leaves.find((other) => isConflictingLeave(other, leave))
-  return there ? [problemAt('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
+  return there ? [buildFieldError('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
 }
 
 /**
@@ -134,7 +134,7 @@ export function validateLeaveOverlap({leaves}: LeavePerson, leave: Leave): Probl
 export function validateLeaveRequest(person: LeavePerson, request: LeaveRequest, {calendar}: LeaveLaw): Problem[] {
   const {kind, fromDay, toDay, birthOn, ceremonyOn, returnedFrom} = request
   const problems = [...validateLeaveOverlap(person, request), ...validateLeaveWithinService(person, request, 'to')]
-  const add = (field: string, key: string) => problems.push(problemAt(field, `leave.problem.${key}`))
+  const add = (field: string, key: string) => problems.push(buildFieldError(field, `leave.problem.${key}`))
   if (fromDay < person.enteredOn) add('from', 'beforeEntry')
   if (birthOn !== null && fromDay < birthOn) add('birthOn', 'beforeBirth')
   if (ceremonyOn && (ceremonyOn < fromDay || ceremonyOn > toDay)) add('ceremonyOn', 'ceremonyOutside')
@@ -171,7 +171,7 @@ async function buildValidatedRequest(
     .filter(({refuses}) => refuses && state !== 'approved')
   const problems = [
     ...validateLeaveRequest(person, request, law),
-    ...breaches.slice(0, 1).map(({sentence}) => problemAt('to', 'leave.problem.rule', {sentence})),
+    ...breaches.slice(0, 1).map(({sentence}) => buildFieldError('to', 'leave.problem.rule', {sentence})),
   ]
   if (problems.length > 0) throw invalid(problems)
   const approver = await determineLeaveApprover(person, request, {
@@ -242,7 +242,7 @@ export async function recordLeave(
  * @throws Refusal `not-found` or `conflict`
  */
 async function lockLeave(tx: Tx, id: string, version: number) {
-  const seen = orNotFound(await visibleLeave(tx.db, tx.ability, id))
+  const seen = orNotFound(await findVisibleLeave(tx.db, tx.ability, id))
   const person = withoutLeave(await lockPerson(tx, seen.officialId), id)
   const row = await leaves.locked(tx, id, null)
   assertUnchanged({version: row.version}, version)

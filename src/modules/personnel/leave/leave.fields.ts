@@ -1,7 +1,7 @@
 import type {Problem} from '#lib'
 import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {Leave} from './days.ts'
 import {isIllness, type LeaveKind, leaveKinds, leaveSignerCapacities, vacationWaitExemptions} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
@@ -51,14 +51,14 @@ export const leaveSignatureFields = {
 export const leaveDecisionFields = {
   outcome: field.radios(['approve', 'refuse'], 'leave.outcome'),
   remark: field.textarea(500, {rows: 2, optional: true, neededWhen: 'leave.needed.remark'}),
-  decidedOn: field.omissible(leaveSignatureFields.decidedOn),
-  decidedByName: field.omissible(leaveSignatureFields.decidedByName),
+  decidedOn: field.asRemovableField(leaveSignatureFields.decidedOn),
+  decidedByName: field.asRemovableField(leaveSignatureFields.decidedByName),
   signedAs: leaveSignatureFields.signedAs,
 }
 
 export const leaveCancellationFields = {
-  cancelFrom: field.omissible(field.date({help: true})),
-  cancelFromNoon: field.omissible(field.checkbox()),
+  cancelFrom: field.asRemovableField(field.date({help: true})),
+  cancelFromNoon: field.asRemovableField(field.checkbox()),
   remark: field.textarea(500, {rows: 2}),
 }
 
@@ -97,23 +97,23 @@ export const toLeaveFormValues = (row: LeaveTable) => ({...row, from: row.fromDa
 export function validateLeaveDates({from, to, startsAtNoon, endsAtNoon}: Partial<CountInput>): Problem[] {
   if (from === undefined || to === undefined) return []
   const last: Day = to ?? from
-  if (last < from) return [problemAt('to', 'leave.problem.endsFirst')]
-  if (daysBetween(from, last) > maxLeaveDays) return [problemAt('to', 'leave.problem.tooLong')]
-  return last === from && startsAtNoon && endsAtNoon ? [problemAt('endsAtNoon', 'leave.problem.noTime')] : []
+  if (last < from) return [buildFieldError('to', 'leave.problem.endsFirst')]
+  if (daysBetween(from, last) > maxLeaveDays) return [buildFieldError('to', 'leave.problem.tooLong')]
+  return last === from && startsAtNoon && endsAtNoon ? [buildFieldError('endsAtNoon', 'leave.problem.noTime')] : []
 }
 
-export const checkLeave = (input: Partial<LeaveInput>): Problem[] => [
+export const validateLeaveForm = (input: Partial<LeaveInput>): Problem[] => [
   ...validateLeaveDates(input),
-  ...(input.kind === 'paternity' && input.birthOn === null ? [problemAt('birthOn', 'form.required')] : []),
+  ...(input.kind === 'paternity' && input.birthOn === null ? [buildFieldError('birthOn', 'form.required')] : []),
 ]
 
 /**
  * Validates a user's own leave request, which needs a reason for sick or personal leave. A clerk who records a paper
  * form need not copy the reason.
  */
-export const checkOwnLeave = (input: Partial<LeaveInput>): Problem[] => [
-  ...checkLeave(input),
+export const validateOwnLeaveForm = (input: Partial<LeaveInput>): Problem[] => [
+  ...validateLeaveForm(input),
   ...(input.kind && (isIllness(input.kind) || input.kind === 'personal') && input.reason === null
-    ? [problemAt('reason', 'form.required')]
+    ? [buildFieldError('reason', 'form.required')]
     : []),
 ]

@@ -183,7 +183,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
 }
 
 /** Returns the warnings and unmet rules on a waiting request's page, for an approver who sees only its printed form. */
-export async function leaveSignerNotes(deps: Deps, row: LeaveRow, readerLang: Lang): Promise<DocumentNote[]> {
+export async function listLeaveWarningsForSigner(deps: Deps, row: LeaveRow, readerLang: Lang): Promise<DocumentNote[]> {
   if (row.state !== 'waiting') return []
   const person = (await loadLeavePeople(deps.db, [row.officialId])).get(row.officialId)!
   const law = await loadLeaveLaw(deps, deps.db)

@@ -1,7 +1,7 @@
 import {can, canSome, type RecordKind} from '#core'
 import {fullName} from '#thai'
-import {officialNames} from '../official/official-records.store.ts'
-import {readableLeave, visibleLeave} from './leave.store.ts'
+import {loadOfficialNames} from '../official/official-records.store.ts'
+import {findVisibleLeave, selectReadableLeave} from './leave.store.ts'
 import {isIllness, leavePath, officialLeavePath} from './leave.ts'
 import {selectOfficialsWithReadableLeave} from './person.store.ts'
 import {hasLeavePermission} from './waiting.ts'
@@ -20,14 +20,14 @@ export const leaveRecords: Record<string, RecordKind> = {
         can(ability, 'record', 'OfficialLeave', {unitId}),
     reasonField: 'reason',
     async hidesFiles({db}, ability, id) {
-      const row = await visibleLeave(db, ability, id)
+      const row = await findVisibleLeave(db, ability, id)
       return (
         !row ||
         (isIllness(row.kind) && !hasLeavePermission(ability, 'ask', row) && !hasLeavePermission(ability, 'record', row))
       )
     },
     readable: (db, ability) =>
-      canSome(ability, 'read', 'OfficialLeave') ? readableLeave(db, ability).select('officialLeave.id') : null,
+      canSome(ability, 'read', 'OfficialLeave') ? selectReadableLeave(db, ability).select('officialLeave.id') : null,
     async names(db, ids) {
       const rows = await db
         .selectFrom('officialLeave')
@@ -45,6 +45,6 @@ export const leaveRecords: Record<string, RecordKind> = {
     href: officialLeavePath,
     readable: (db, ability) =>
       canSome(ability, 'read', 'OfficialLeave') ? selectOfficialsWithReadableLeave(db, ability) : null,
-    names: officialNames,
+    names: loadOfficialNames,
   },
 }

@@ -22,7 +22,7 @@ import {
   wantsJson,
   withQuery,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {buildLeaveRequestFacts} from './balance.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
@@ -39,8 +39,6 @@ import {
   withdrawLeaveEntry,
 } from './leave.actions.ts'
 import {
-  checkLeave,
-  checkOwnLeave,
   type LeaveInput,
   leaveCancellationFields,
   leaveCountFields,
@@ -52,16 +50,18 @@ import {
   toLeaveFormValues,
   toLeaveRuleColumns,
   validateLeaveDates,
+  validateLeaveForm,
+  validateOwnLeaveForm,
 } from './leave.fields.ts'
 import {
   hasPrintableLeaveForm,
   leaveCrumbs,
   leaveDocument,
   leavePage,
-  leaveSignerNotes,
+  listLeaveWarningsForSigner,
   officialLeaveCrumbs,
 } from './leave.page.ts'
-import {type LeaveRow, leaves, listUnreadLeaveRejections, visibleLeave} from './leave.store.ts'
+import {findVisibleLeave, type LeaveRow, leaves, listUnreadLeaveRejections} from './leave.store.ts'
 import {leaveCountPath, leavePath, leavesPath, officialLeavePath} from './leave.ts'
 import {leaveOverviewRoutes, requireLeavePerson} from './overview.routes.ts'
 import {loadLeavePeople} from './person.store.ts'
@@ -180,7 +180,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => ({above: [{label: t('leave.many'), href: leavesPath}], back: leavesPath}),
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
-    check: checkOwnLeave,
+    check: validateOwnLeaveForm,
     questions: ({id}, input, {state: {lang}}) => listWarningsToConfirm(deps, id, input, {lang, isApproved: false}),
     run: (tx, {id}, input, {ctx}) => requestLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
@@ -203,7 +203,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     page: (person, t) => ({above: officialLeaveCrumbs(person, t), back: officialLeavePath(person.id)}),
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
-    check: checkLeave,
+    check: validateLeaveForm,
     questions: ({id}, input, {state: {lang}}) => listWarningsToConfirm(deps, id, input, {lang, isApproved: true}),
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
@@ -215,7 +215,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   /** Loads the leave named in the URL, with the user's permissions on it. */
   async function leaveOf(ctx: Ctx) {
     const {ability} = ctx.state.caller
-    const row = orNotFound(await visibleLeave(deps.db, ability, String(ctx.params.id)))
+    const row = orNotFound(await findVisibleLeave(deps.db, ability, String(ctx.params.id)))
     const directory = await unitDirectory(deps.db)
     return {
       ...row,
@@ -261,7 +261,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       deps,
       'personnel/leave/print',
       await leaveDocument(deps, ctx.state.caller, row, translator('th')),
-      await leaveSignerNotes(deps, row, ctx.state.lang),
+      await listLeaveWarningsForSigner(deps, row, ctx.state.lang),
     )
   })
   form('decision', {
@@ -285,7 +285,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       return {...(await page()), notices, facts, met: 0, law: law.filter(({outcome}) => outcome !== 'met')}
     },
     check: ({outcome, remark}) =>
-      outcome === 'refuse' && remark === null ? [problemAt('remark', 'form.required')] : [],
+      outcome === 'refuse' && remark === null ? [buildFieldError('remark', 'form.required')] : [],
     run: (tx, {id}, input, {version}) => decideLeave(tx, deps, id, {...input, version}),
   })
   form('cancellation', {
@@ -318,7 +318,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     version,
     view,
     model: ({id, officialId}, shown) => withCount(deps, shown, officialId, id),
-    check: checkLeave,
+    check: validateLeaveForm,
     questions: ({id, officialId, state}, input, ctx) =>
       listWarningsToConfirm(deps, officialId, input, {
         lang: ctx.state.lang,

@@ -65,7 +65,7 @@ const readable = (ability: Ability) => visible(ability, 'read', 'OfficialLeave',
 const withOfficial = (db: Reader) =>
   db.selectFrom('officialLeave').innerJoin('official', 'official.id', 'officialLeave.officialId')
 
-export const readableLeave = (db: Reader, ability: Ability) => withOfficial(db).where(readable(ability))
+export const selectReadableLeave = (db: Reader, ability: Ability) => withOfficial(db).where(readable(ability))
 
 /**
  * Selects leave with the official's name and unit. Callers must add a selective condition: `rows` is kept from using an
@@ -81,7 +81,7 @@ const selectLeaveWithNames = (db: Reader, rows: SqlCondition) =>
 
 export type LeaveRow = Awaited<ReturnType<typeof listApprovedLeaveOnDate>>[number]
 
-export const visibleLeave = (db: Reader, ability: Ability, id: string): Promise<LeaveRow | undefined> =>
+export const findVisibleLeave = (db: Reader, ability: Ability, id: string): Promise<LeaveRow | undefined> =>
   selectLeaveWithNames(db, readable(ability)).where('officialLeave.id', '=', id).executeTakeFirst()
 
 export const listApprovedLeaveOnDate = (db: Reader, ability: Ability, day: Day) =>
@@ -104,7 +104,7 @@ const undecided = cachedQuery((db, {rows}: {rows: SqlCondition}) =>
 )
 
 /** Lists the pending leave requests and cancellation requests that the user may see. */
-export const undecidedLeave = (db: Reader, ability: Ability) => undecided(db, {rows: readable(ability)})
+export const listUndecidedLeave = (db: Reader, ability: Ability) => undecided(db, {rows: readable(ability)})
 
 /** Lists the pending and approved leave of these officials in a period, by start date. Does not check permissions. */
 export async function listActiveLeave(

@@ -2,14 +2,14 @@
 
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
-import {fact, type PersonalReader, pageHead, withQuery} from '#web'
+import {fact, type PageReaderWithActor, pageHead, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   calculateLeaveBalance,
   calculateVacationEntitlement,
+  calculateYearEndVacationLeft,
   isLeaveUsageKnown,
   limitedLeaveKinds,
-  vacationLeft,
 } from './balance.ts'
 import {formatLeavePeriods} from './count.page.ts'
 import {countLeaveDays, splitLeaveAtInterruptions, withLeaveInterruptions} from './days.ts'
@@ -28,9 +28,9 @@ import {
   officialLeavePath,
   officialLeaveTotalPath,
 } from './leave.ts'
-import {formatLeaveFigure, halfYearColumns} from './people.page.ts'
+import {formatLeaveFigure, halfYearLeaveColumns} from './people.page.ts'
 import {loadLeavePeople} from './person.store.ts'
-import {calculatePersonHalfYearLeave, countLeaveDaysWithoutForms, type LeavePerson} from './person.ts'
+import {calculatePersonHalfYearLeave, countLeaveDaysOnlyInAgencyTotals, type LeavePerson} from './person.ts'
 import {listLeaveAwaitingUser} from './waiting.ts'
 
 export const canSeeOthersLeave = (ability: Ability) =>
@@ -47,14 +47,14 @@ export const leaveTabs = (current: 'today' | 'year' | 'totals', today: Day, t: T
     totals: leaveTotalsPath(findFiscalHalfYear(addMonths(today, -2)).from),
   }).map(([name, href]) => ({label: t(`leave.tab.${name}`), href, current: name === current}))
 
-export const leaveYearLinks = (year: number, path: string, query: Record<string, string> = {}) =>
+export const buildLeaveYearLinks = (year: number, path: string, query: Record<string, string> = {}) =>
   [year - 1, year, year + 1].map((each) => ({
     label: String(each),
     href: withQuery(path, {...query, year: each}),
     current: each === year,
   }))
 
-const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PersonalReader) => ({
+const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PageReaderWithActor) => ({
   id: row.id,
   href: leavePath(row.id),
   name: t(`leave.kind.${row.kind}`),
@@ -64,7 +64,13 @@ const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PersonalReader) =>
   badge: leaveStatusBadge(row, t),
 })
 
-async function buildYearSummary({db}: Deps, person: LeavePerson, year: number, law: LeaveLaw, reader: PersonalReader) {
+async function buildYearSummary(
+  {db}: Deps,
+  person: LeavePerson,
+  year: number,
+  law: LeaveLaw,
+  reader: PageReaderWithActor,
+) {
   const {ability, t} = reader
   const rows = await listOfficialLeave(db, ability, person.id, fiscalPeriod(year))
   const balances = limitedLeaveKinds.map((kind) => ({
@@ -90,7 +96,7 @@ async function buildYearSummary({db}: Deps, person: LeavePerson, year: number, l
   }
 }
 
-export async function leaveOverviewPage(deps: Deps, reader: PersonalReader) {
+export async function leaveOverviewPage(deps: Deps, reader: PageReaderWithActor) {
   const {db} = deps
   const {ability, actor, today, t} = reader
   const law = await loadLeaveLaw(deps, db)
@@ -123,14 +129,14 @@ export async function leaveOverviewPage(deps: Deps, reader: PersonalReader) {
   }
 }
 
-export async function officialLeavePage(deps: Deps, person: LeavePerson, year: number, reader: PersonalReader) {
+export async function officialLeavePage(deps: Deps, person: LeavePerson, year: number, reader: PageReaderWithActor) {
   const {ability, t} = reader
   const records = can(ability, 'record', 'OfficialLeave', person)
   const lastSummer = findFiscalHalfYear(fiscalPeriod(year - 1).to).from
   const law = await loadLeaveLaw(deps, deps.db)
   const totalsOf = (from: Day) => (records ? officialLeaveTotalPath(from, person.id) : null)
-  const {sent, max} = vacationLeft(person, year - 1, law)
-  const days = countLeaveDaysWithoutForms(person, year, law.calendar)
+  const {sent, max} = calculateYearEndVacationLeft(person, year - 1, law)
+  const days = countLeaveDaysOnlyInAgencyTotals(person, year, law.calendar)
   const items = [
     ...listLeaveTotalContradictions(person, year, law).map(({key, values}) => ({
       text: t(key, values),
@@ -144,14 +150,14 @@ export async function officialLeavePage(deps: Deps, person: LeavePerson, year: n
   return {
     title: t('leave.of', {name: person.name}),
     crumbs: officialLeaveCrumbs(person, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
-    years: leaveYearLinks(year, officialLeavePath(person.id)),
+    years: buildLeaveYearLinks(year, officialLeavePath(person.id)),
     record: records ? `${officialLeavePath(person.id)}/paper` : null,
     carry: totalsOf(lastSummer),
     ...(await buildYearSummary(deps, person, year, law, reader)),
     notice: items.length > 0 ? {tone: 'attention', title: null, text: null, items} : null,
     halfYears: listFiscalHalfYears(year).map((half) => {
       const figures = calculatePersonHalfYearLeave(person, half, law.calendar)
-      const facts = halfYearColumns.map((name) => {
+      const facts = halfYearLeaveColumns.map((name) => {
         const value = formatLeaveFigure(figures, name, t) ?? t('leave.unrecorded')
         return fact(t(`leaveTotal.column.${name}`), value)
       })

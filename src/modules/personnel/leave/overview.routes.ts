@@ -1,12 +1,18 @@
 import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {arrangeList, arrangeSheet, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, getPageReader, pageHead, parseQueryParams, type Routes, show, withQuery} from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
-import {canSeeOthersLeave, leaveOverviewPage, leaveTabs, leaveYearLinks, officialLeavePage} from './overview.page.ts'
+import {
+  buildLeaveYearLinks,
+  canSeeOthersLeave,
+  leaveOverviewPage,
+  leaveTabs,
+  officialLeavePage,
+} from './overview.page.ts'
 import {
   buildLeavePeopleTable,
   buildLeaveYearSheet,
@@ -51,7 +57,7 @@ export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
       const table = {path: leaveYearPath, keep: {year: String(year)}, messages: 'leave.year', columns: leaveYearColumns}
       const directory = await unitDirectory(deps.db)
       const offices = leaveAgencyOptions(directory, (unit) => can(ability, 'read', 'OfficialLeave', unit))
-      const list = await arrangeList(ctx, await leaveYearSource(deps, ctx, year), {
+      const list = await applyListSortAndGrouping(ctx, await leaveYearSource(deps, ctx, year), {
         pageSize: officialListPageSize,
         pagingParameters: ['from'],
       })
@@ -61,7 +67,7 @@ export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
         ...pageHead(t('leave.year.title', {year}), {label: t('leave.many'), href: leavesPath}),
         lead: t('leave.year.lead'),
         tabs: leaveTabs('year', today, t),
-        years: list.keptIn(leaveYearLinks(year, leaveYearPath, parseLeavePeopleFilter(ctx))),
+        years: list.keptIn(buildLeaveYearLinks(year, leaveYearPath, parseLeavePeopleFilter(ctx))),
         clear: withQuery(leaveYearPath, {year}),
         export: {href: withQuery(`${leaveYearPath}/export.xlsx`, {...parseLeavePeopleFilter(ctx), year}), count: null},
       })
@@ -70,7 +76,7 @@ export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
       const reader = ofOthers(ctx)
       const year = yearOf(ctx)
       const source = await leaveYearSource(deps, ctx, year)
-      return arrangeSheet(source, {query: parseQueryParams(ctx), lang: reader.lang}, async (arranged) =>
+      return buildSortedOrGroupedExport(source, {query: parseQueryParams(ctx), lang: reader.lang}, async (arranged) =>
         buildLeaveYearSheet(await loadLeaveYearRows(deps, arranged ?? (await source.readAll([])), year), year, reader),
       )
     },

@@ -31,11 +31,11 @@ import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {fiscalPeriod, officialLeavePath} from './leave.ts'
 import {loadLeavePeople, searchLeavePeople} from './person.store.ts'
 import {
-  countLeaveDaysWithoutForms,
+  countLeaveDaysOnlyInAgencyTotals,
   filterPersonLeave,
-  isLeaveYearComplete,
+  isLeaveYearFullyRecorded,
   type LeavePerson,
-  leavesInYear,
+  listLeaveInFiscalYear,
 } from './person.ts'
 
 /**
@@ -78,9 +78,9 @@ export async function listLeavePeople(
   return rows.map((row) => ({...row, name: fullName(row), under: directory.get(row.unitId)?.label ?? ''}))
 }
 
-export type ListedPerson = Awaited<ReturnType<typeof listLeavePeople>>[number]
+export type LeaveTablePerson = Awaited<ReturnType<typeof listLeavePeople>>[number]
 
-export const halfYearColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
+export const halfYearLeaveColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
 
 type Figures = Record<string, unknown> & {contradictions?: LeaveTotalMismatch[]; laterForms?: LeaveTotalMismatch[]}
 
@@ -144,11 +144,11 @@ export const leaveYearColumns = ['sick', 'personal', 'vacation', 'other', 'carri
 
 export function calculateLeaveYearFigures(all: LeavePerson, year: number, law: LeaveLaw) {
   const person = filterPersonLeave(all, ({state}) => state === 'approved')
-  const leaves = leavesInYear(person, year)
+  const leaves = listLeaveInFiscalYear(person, year)
   const sum = (kind: LimitedLeaveKind | undefined) => {
     if (kind) return isLeaveUsageKnown(person, kind, year, law) ? countLeaveDaysUsed(person, kind, year, law) : null
     const others = leaves.filter((leave) => !limitedLeaveKinds.some((each) => each === toLeaveLimitKind(leave.kind)))
-    return others.length > 0 || isLeaveYearComplete(person, year)
+    return others.length > 0 || isLeaveYearFullyRecorded(person, year)
       ? sumLeaveDays(others, law.calendar, fiscalPeriod(year))
       : null
   }
@@ -158,11 +158,11 @@ export function calculateLeaveYearFigures(all: LeavePerson, year: number, law: L
     ...{sick: sum('sick'), personal: sum('personal'), vacation: sum('vacation'), other: sum(undefined)},
     carried: calculateVacationEntitlement(all, year, law).carried,
     left: isWhole && isLeaveUsageKnown(all, 'vacation', year, law) ? left : null,
-    withoutForms: hasTotal ? countLeaveDaysWithoutForms(all, year, law.calendar) : null,
+    withoutForms: hasTotal ? countLeaveDaysOnlyInAgencyTotals(all, year, law.calendar) : null,
   }
 }
 
-export async function loadLeaveYearRows(deps: Deps, rows: readonly ListedPerson[], year: number) {
+export async function loadLeaveYearRows(deps: Deps, rows: readonly LeaveTablePerson[], year: number) {
   const law = await loadLeaveLaw(deps, deps.db)
   const ids = pluckIds(rows)
   const people = await loadLeavePeople(deps.db, ids)

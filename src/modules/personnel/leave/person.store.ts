@@ -1,12 +1,12 @@
 // Loads officials with all the records from which their leave balances are calculated.
 import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
-import {type Day, endOfTime, fullName, searchText} from '#thai'
-import {leftService, servesElsewhere} from '../official/official-status.ts'
+import {buildNormalisedSearchText, type Day, endOfTime, fullName} from '#thai'
+import {leftService, servingElsewhereStatus} from '../official/official-status.ts'
 import {matchesCurrentOfficialText} from '../official/search/index.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {type LeaveDateRange, withLeaveInterruptions} from './days.ts'
-import {parseStatementAuthorIds} from './half-year.store.ts'
+import {parseLeaveStatementAuthorIds} from './half-year.store.ts'
 import {listActiveLeave} from './leave.store.ts'
 import type {LeavePerson} from './person.ts'
 
@@ -39,7 +39,7 @@ export const searchLeavePeople = (db: Reader, ability: Ability, {q, unitIds, off
     .where(withoutIndex(visible(ability, 'read', 'OfficialLeave', 'official')))
     .select(['official.id', 'title', 'firstName', 'surname', 'unitId'])
     .$if(q === '', (all) => all.where('status', '<>', leftService))
-    .$if(q !== '', (all) => all.where(matchesCurrentOfficialText(searchText(q))))
+    .$if(q !== '', (all) => all.where(matchesCurrentOfficialText(buildNormalisedSearchText(q))))
     .$if(unitIds !== null, (all) => all.where('unitId', 'in', ['', ...(unitIds ?? [])]))
     .orderBy('sortKey')
     .orderBy('official.id')
@@ -47,7 +47,7 @@ export const searchLeavePeople = (db: Reader, ability: Ability, {q, unitIds, off
     .offset(offset)
     .execute()
 
-export function selectPeopleWithTotalAndForms(db: Reader, ability: Ability, {from, to}: LeaveDateRange) {
+export function selectOfficialsWithLeaveTotalAndForms(db: Reader, ability: Ability, {from, to}: LeaveDateRange) {
   const approved = db.selectFrom('officialLeave').select('officialId').where('state', '=', 'approved')
   return selectOfficialsWithReadableLeave(db, ability)
     .select(['title', 'firstName', 'surname', 'unitId'])
@@ -120,7 +120,7 @@ async function loadBatch(
       ...listServiceBreaks(row.enteredOn, of(statuses, row.id)),
       ...(row.retiresOn ? [{from: row.retiresOn, backOn: null}] : []),
     ],
-    elsewhere: listServiceBreaks(row.enteredOn, of(statuses, row.id), servesElsewhere),
+    elsewhere: listServiceBreaks(row.enteredOn, of(statuses, row.id), servingElsewhereStatus),
     postings: of(postings, row.id).map((posting) => ({...posting, complete: completeIn(posting.unitId, row.id)})),
     leaves: of(leaves, row.id).map((leave, _, all) => withLeaveInterruptions(leave, all)),
     totals: of(totals, row.id),
@@ -135,7 +135,7 @@ export async function loadLeavePeople(db: Reader, ids: readonly string[]): Promi
   const completeIn = (unitId: string, id: string) =>
     byOffice
       .get(directory?.get(unitId)?.officeId ?? unitId)
-      ?.flatMap((row) => (parseStatementAuthorIds(row).includes(id) ? [] : row.halfYearFrom)) ?? []
+      ?.flatMap((row) => (parseLeaveStatementAuthorIds(row).includes(id) ? [] : row.halfYearFrom)) ?? []
   const people: LeavePerson[] = []
   await inBatches([...new Set(ids)], async (some) => people.push(...(await loadBatch(db, some, completeIn))), 200)
   return new Map(people.map((person) => [person.id, person]))

@@ -3,7 +3,7 @@
 import type {Database} from '#core'
 import type {Problem} from '#lib'
 import {addMonths, type Calendar, type Day, fiscalYearOf} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {overlapsServiceBreak, type ServiceBreak} from '../official/tenure/index.ts'
 import {type Leave, type LeaveDateRange, type LeaveSpan, sumLeaveDays, withLeaveInterruptions} from './days.ts'
 import {calculateHalfYearLeave, countHalfYearLeave} from './half-year.store.ts'
@@ -51,7 +51,7 @@ export function withoutLeave(person: LeavePerson, id: string | undefined): Leave
   return {...person, leaves: others.map((leave) => withLeaveInterruptions(leave, others))}
 }
 
-export const leavesInYear = ({leaves}: LeavePerson, year: number) =>
+export const listLeaveInFiscalYear = ({leaves}: LeavePerson, year: number) =>
   leaves.filter(({fromDay, toDay}) => fiscalYearOf(fromDay) <= year && year <= fiscalYearOf(toDay))
 
 export const findLeavePostingOnDate = ({postings}: LeavePerson, day: Day) =>
@@ -68,15 +68,16 @@ export const servedElsewhereDuring = ({elsewhere = []}: LeavePerson, period: Lea
   overlapsServiceBreak(elsewhere, period)
 
 export function validateLeaveWithinService(person: LeavePerson, {fromDay, toDay}: LeaveSpan, field: string): Problem[] {
-  if (servedElsewhereDuring(person, {from: fromDay, to: toDay})) return [problemAt(field, 'leave.problem.elsewhere')]
+  if (servedElsewhereDuring(person, {from: fromDay, to: toDay}))
+    return [buildFieldError(field, 'leave.problem.elsewhere')]
   const out = person.breaks.find(({from, backOn}) =>
     from === null ? !backOn : from <= toDay && (!backOn || fromDay < backOn),
   )
   if (!out) return []
   return [
     out.from
-      ? problemAt(field, 'leave.problem.afterLeaving', {day: out.from})
-      : problemAt(field, 'leave.problem.leftUndated'),
+      ? buildFieldError(field, 'leave.problem.afterLeaving', {day: out.from})
+      : buildFieldError(field, 'leave.problem.leftUndated'),
   ]
 }
 
@@ -90,7 +91,7 @@ export const findHalfYearPosting = (person: LeavePerson, {from}: LeaveDateRange)
 const isComplete = (person: LeavePerson, half: LeaveDateRange) =>
   !servedElsewhereDuring(person, half) && (findHalfYearPosting(person, half)?.complete.includes(half.from) ?? false)
 
-export const isLeaveYearComplete = (person: LeavePerson, year: number) =>
+export const isLeaveYearFullyRecorded = (person: LeavePerson, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
   listFiscalHalfYears(year).every((half) => half.to < person.enteredOn || isComplete(person, half))
 
@@ -111,7 +112,7 @@ export function calculatePersonHalfYearLeave(person: LeavePerson, half: LeaveDat
  * instead of entering leave forms, the totals must include a vacation figure, even if the agency has declared its
  * records complete.
  */
-export const isVacationComplete = (person: LeavePerson, year: number) =>
+export const isVacationFullyRecorded = (person: LeavePerson, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
   listFiscalHalfYears(year).every((half) => {
     const total = findHalfYearTotal(person, half)
@@ -121,7 +122,7 @@ export const isVacationComplete = (person: LeavePerson, year: number) =>
     return !hasFigures && isComplete(person, half)
   })
 
-export const countVacationWithoutForms = (person: LeavePerson, year: number, calendar: Calendar): number =>
+export const countVacationOnlyInAgencyTotals = (person: LeavePerson, year: number, calendar: Calendar): number =>
   listFiscalHalfYears(year).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.vacationHalves ?? 0) / 2
     const forms = person.leaves.filter(({kind}) => kind === 'vacation')
@@ -132,7 +133,7 @@ export const countVacationWithoutForms = (person: LeavePerson, year: number, cal
  * Counts the days in a year's agency totals that no leave form accounts for. It is unknown whether they were sick or
  * personal leave.
  */
-export const countLeaveDaysWithoutForms = (person: LeavePerson, year: number, calendar: Calendar): number =>
+export const countLeaveDaysOnlyInAgencyTotals = (person: LeavePerson, year: number, calendar: Calendar): number =>
   listFiscalHalfYears(year).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.leaveHalves ?? 0) / 2
     return sum + Math.max(0, sent - countHalfYearLeave(person.leaves, calendar, half).days)

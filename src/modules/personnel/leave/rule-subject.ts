@@ -7,7 +7,7 @@ import {hasAnyLeave, loadLeaveForRuleCheck} from './judged-leave.store.ts'
 import {loadLeaveLaw} from './law.ts'
 import {leaveEventSubjects, listLeaveToRecheck} from './leave.store.ts'
 import {leaveKinds, leaveSignerCapacities, vacationWaitExemptions} from './leave.ts'
-import {findLeaveResolutionForm} from './resolving-forms.ts'
+import {findFormToFixLeaveBreach} from './resolving-forms.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const
 const numberFact = (th: string, en: string) => ({type: 'number', label: {th, en}}) as const
@@ -60,7 +60,7 @@ export const leaveRuleSubject: RuleSubject = {
     if (!(await hasAnyLeave(deps.db))) return []
     return loadLeaveForRuleCheck(deps.db, which, await loadLeaveLaw(deps, deps.db), on ?? deps.clock.today())
   },
-  mend: findLeaveResolutionForm,
+  mend: findFormToFixLeaveBreach,
   mayMend: (ability, {unitId}) => can(ability, 'record', 'OfficialLeave', {unitId}),
   touchedBy: {hears: leaveEventSubjects, ids: listLeaveToRecheck},
   keeper: 'hr-head',

@@ -3,25 +3,25 @@
 import {z} from 'zod'
 import {type Caller, can, type Deps, hasChangedFields, type Tx} from '#core'
 import {forbidden, invalidField, type Message, notFound, pluckIds} from '#lib'
-import {type Column, cleanCell, type TableForm, type TableRow} from '#lib/tables'
+import {type Column, cleanCell, type ImportTableDefinition, type TableRow} from '#lib/tables'
 import {findOfficialsByName} from '#services/accounts'
 import {type ImportHandler, type ImportParameters, readAllRowsOrReject} from '#services/imports'
 import {holidayCalendar} from '#services/settings'
 import {arabicDigits, type Calendar, type Day, monthOf} from '#thai'
 import {field, type Input, parseFields} from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {loadUnitDirectoryOnDate, unitDirectory} from '../unit/unit-directory.ts'
-import {agencyTarget} from '../workbook/agency-target.ts'
-import {officialFinder} from '../workbook/official-finder.ts'
+import {loadExpectedImportAgency} from '../workbook/agency-target.ts'
+import {createImportRowOfficialFinder} from '../workbook/official-finder.ts'
 import {personColumns} from '../workbook/person-columns.ts'
 import {countLeaveDays} from './days.ts'
 import {
   calculateHalfYearLeave,
   halfDaysToDays,
-  parseStatementAuthorIds,
-  readFormFiguresInTotal,
+  parseLeaveStatementAuthorIds,
+  readLeaveIncludedInAgencyTotal,
   selectLeaveStatements,
   sumLeaveFormFigures,
 } from './half-year.store.ts'
@@ -30,7 +30,7 @@ import {
   leaveCompletenessStatements,
   leaveTotals,
   listActiveLeave,
-  undecidedLeave,
+  listUndecidedLeave,
 } from './leave.store.ts'
 import {findFiscalHalfYear, leaveTotalsPath} from './leave.ts'
 import {loadLeavePeople, lockOfficial} from './person.store.ts'
@@ -103,7 +103,7 @@ export const maxLeaveTotalRows = 5000
  * Defines the columns of a leave totals workbook. The user must confirm a plain วันลา (days of leave) heading, because
  * that column may include vacation, which does not count.
  */
-export const leaveTotalsTableForm = (halfYearFrom: Day): TableForm => ({
+export const buildLeaveTotalsImportFormat = (halfYearFrom: Day): ImportTableDefinition => ({
   name: 'leave-totals',
   people: true,
   maxRows: maxLeaveTotalRows,
@@ -170,7 +170,7 @@ export async function saveLeaveTotal(
     ({state}) => state === 'approved',
   )
   const forms = sumLeaveFormFigures(leaves, calendar, half)
-  const included = existing ? readFormFiguresInTotal(existing, leaves, calendar, half) : forms
+  const included = existing ? readLeaveIncludedInAgencyTotal(existing, leaves, calendar, half) : forms
   const confirmed = Object.fromEntries(
     Object.entries(forms).filter(([name]) => typeof Reflect.get(input, name) === 'number'),
   )
@@ -257,7 +257,7 @@ function parseRowFigures({values, written}: TableRow) {
  * without a column stay unchanged.
  * @throws Refusal `forbidden`
  */
-export async function leaveTotalsIntake(
+export async function createLeaveTotalsImportHandler(
   deps: Deps,
   {ability}: Caller,
   about: ImportParameters,
@@ -268,8 +268,11 @@ export async function leaveTotalsIntake(
   if (!unit) throw forbidden()
   const halfYearFrom = String(about.halfYear)
   const isOfOneOffice = units.every(({officeId}) => officeId === unit.officeId)
-  const agency = isOfOneOffice ? await agencyTarget(deps.db, unit.id) : undefined
-  const form = {...leaveTotalsTableForm(halfYearFrom), target: {period: findFiscalHalfYear(halfYearFrom), agency}}
+  const agency = isOfOneOffice ? await loadExpectedImportAgency(deps.db, unit.id) : undefined
+  const form = {
+    ...buildLeaveTotalsImportFormat(halfYearFrom),
+    target: {period: findFiscalHalfYear(halfYearFrom), agency},
+  }
   const location = leaveTotalsPath(halfYearFrom)
   return {
     office: {area: 'personnel', unitId: unit.id},
@@ -281,7 +284,7 @@ export async function leaveTotalsIntake(
       const scope = {key: 'leaveTotal.note.scope', values: findFiscalHalfYear(halfYearFrom)}
       if (trial && !remarks.some(({problem}) => problem.key === scope.key)) remarks.unshift({problem: scope})
       const seen = new Set<string>()
-      const find = await officialFinder(tx.db, deps.keys, table.rows, {
+      const find = await createImportRowOfficialFinder(tx.db, deps.keys, table.rows, {
         provinceId: unit.provinceId,
         includes: (id) => canMatchOfficial(tx, id, halfYearFrom),
         unknown: 'leaveTotal.problem.unknown',
@@ -290,7 +293,7 @@ export async function leaveTotalsIntake(
         const {figures, hasGap} = parseRowFigures(row)
         const officialId = await find(values)
         if (typeof officialId !== 'string') return {unmatched: officialId}
-        if (await isOwnFile(tx, officialId)) return {skipped: problemAt('name', 'leaveTotal.problem.own')}
+        if (await isOwnFile(tx, officialId)) return {skipped: buildFieldError('name', 'leaveTotal.problem.own')}
         if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
         const filled = Object.entries(figures).filter(([, figure]) => figure !== null)
@@ -313,7 +316,11 @@ export const allAgenciesOption = 'all'
  * Declares an agency's leave records for a half-year complete, or withdraws that statement.
  * @throws Refusal `invalid`
  */
-export async function declareLeaveComplete(tx: Tx, halfYearFrom: Day, input: {unitId: string; withdraw: boolean}) {
+export async function declareLeaveRecordsComplete(
+  tx: Tx,
+  halfYearFrom: Day,
+  input: {unitId: string; withdraw: boolean},
+) {
   const directory = await loadUnitDirectoryOnDate(tx.db)
   const offices = [...directory.values()]
     .filter(
@@ -336,12 +343,12 @@ export async function declareLeaveComplete(tx: Tx, halfYearFrom: Day, input: {un
   const own = officialId
     ? [officialId]
     : pluckIds((await findOfficialsByName(tx.db, provinceId, [name])).get(name) ?? [])
-  const addsNothing = stated.filter((row) => parseStatementAuthorIds(row).every((id) => own.includes(id)))
+  const addsNothing = stated.filter((row) => parseLeaveStatementAuthorIds(row).every((id) => own.includes(id)))
   const open = offices.filter((id) => !addsNothing.some(({unitId}) => unitId === id))
   if (open.length === 0) throw invalidField('unitId', 'leaveTotal.problem.stated')
   if (halfYearFrom > tx.today) throw invalidField('unitId', 'leaveTotal.problem.notBegun')
   const {from, to} = findFiscalHalfYear(halfYearFrom)
-  const waiting = (await undecidedLeave(tx.db, tx.ability)).filter(
+  const waiting = (await listUndecidedLeave(tx.db, tx.ability)).filter(
     (row) => open.includes(directory.get(row.unitId)?.officeId ?? '') && row.fromDay <= to && row.toDay >= from,
   )
   if (waiting.length > 0) throw invalidField('unitId', 'leaveTotal.problem.waiting', {waiting: waiting.length})
@@ -349,7 +356,9 @@ export async function declareLeaveComplete(tx: Tx, halfYearFrom: Day, input: {un
     // A declaration that leave records are complete does not cover the declarer's own leave. Once a second person makes
     // the same declaration, both people's leave is covered.
     const existing = stated.find((row) => row.unitId === unitId)
-    const makerIds = JSON.stringify(existing ? parseStatementAuthorIds(existing).filter((id) => own.includes(id)) : own)
+    const makerIds = JSON.stringify(
+      existing ? parseLeaveStatementAuthorIds(existing).filter((id) => own.includes(id)) : own,
+    )
     await leaveCompletenessStatements.put(tx, existing, {unitId, halfYearFrom, makerIds}, 'stated', {
       unitId,
       after: {halfYearFrom},

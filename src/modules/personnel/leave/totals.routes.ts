@@ -7,26 +7,26 @@ import {addMonths, fullName, isDay, yearOf} from '#thai'
 import {type Ctx, field, formGroup, getPageReader, pageHead, type Routes, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import type {LeaveDateRange} from './days.ts'
-import {loadHalfYearLeave, parseStatementAuthorIds, selectLeaveStatements} from './half-year.store.ts'
+import {loadHalfYearLeave, parseLeaveStatementAuthorIds, selectLeaveStatements} from './half-year.store.ts'
 import {findLeaveTotal} from './leave.store.ts'
 import {findFiscalHalfYear, leavesPath, leaveTotalsPath, officialLeavePath} from './leave.ts'
 import {canSeeOthersLeave, leaveTabs} from './overview.page.ts'
 import {requireLeavePerson} from './overview.routes.ts'
 import {
   buildLeavePeopleTable,
-  halfYearColumns as columns,
+  halfYearLeaveColumns,
   leaveAgencyOptions,
   loadLeavePeoplePage,
   parseLeavePeopleFilter,
 } from './people.page.ts'
-import {loadLeavePeople, selectPeopleWithTotalAndForms} from './person.store.ts'
+import {loadLeavePeople, selectOfficialsWithLeaveTotalAndForms} from './person.store.ts'
 import {calculatePersonHalfYearLeave, findHalfYearPosting} from './person.ts'
 import {
   allAgenciesOption,
-  declareLeaveComplete,
+  buildLeaveTotalsImportFormat,
+  declareLeaveRecordsComplete,
   isSecondFiscalHalf,
   leaveTotalFields,
-  leaveTotalsTableForm,
   maxLeaveTotalRows,
   saveLeaveTotal,
   sickAndPersonalColumns,
@@ -78,7 +78,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     href: hrefOf({id, unitId}),
     figures: calculatePersonHalfYearLeave(people.get(id)!, half, calendar),
   }))
-  const withBoth = await selectPeopleWithTotalAndForms(deps.db, ability, half)
+  const withBoth = await selectOfficialsWithLeaveTotalAndForms(deps.db, ability, half)
   const figures = await loadHalfYearLeave(deps.db, withBoth, half)
   function noticeOf(what: 'contradictions' | 'laterForms', tone: string, key: string) {
     const items = withBoth
@@ -88,7 +88,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   }
   const offices = await officesFor(deps, ctx, 'read')
   const stated = new Map(
-    (await selectLeaveStatements(deps.db, half.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]),
+    (await selectLeaveStatements(deps.db, half.from)).map((row) => [row.unitId, parseLeaveStatementAuthorIds(row)]),
   )
   const makers = [...(await loadLeavePeople(deps.db, [...stated.values()].flat())).values()]
   const directory = await unitDirectory(deps.db)
@@ -103,7 +103,13 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   const step = (months: number) => withQuery(leaveTotalsPath(addMonths(half.from, months)), parseLeavePeopleFilter(ctx))
   const records = canSome(ability, 'record', 'OfficialLeave')
   return {
-    ...buildLeavePeopleTable(ctx, {path, messages: 'leaveTotal.column', columns}, items, offices, reader),
+    ...buildLeavePeopleTable(
+      ctx,
+      {path, messages: 'leaveTotal.column', columns: halfYearLeaveColumns},
+      items,
+      offices,
+      reader,
+    ),
     ...pageHead(t('leaveTotal.title', half), {label: t('leave.many'), href: leavesPath}),
     lead: t('leaveTotal.lead'),
     tabs: leaveTabs('totals', today, t),
@@ -133,7 +139,7 @@ export function leaveTotalsRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${base}/import/example.xlsx`, (ctx) => {
     const {from, to} = requireRecordableHalfYear(ctx)
-    const shown = leaveTotalsTableForm(from).columns.filter(
+    const shown = buildLeaveTotalsImportFormat(from).columns.filter(
       (each) => each.field !== 'surname' && !sickAndPersonalColumns.includes(each),
     )
     return sendExampleWorkbook(ctx, 'leaveTotal.one', shown, undefined, {period: {from, to}})
@@ -150,7 +156,7 @@ export function leaveTotalsRoutes(router: Routes, deps: Deps): void {
       const [only, other] = await officesFor(deps, ctx, 'record')
       return other ? null : {unitId: only?.value}
     },
-    run: (tx, {from}, input) => declareLeaveComplete(tx, from, input),
+    run: (tx, {from}, input) => declareLeaveRecordsComplete(tx, from, input),
   })
   form('total', {
     path: `${base}/officials/:official`,

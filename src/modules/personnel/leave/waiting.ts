@@ -4,7 +4,7 @@ import {type Ability, type Caller, can, canSome, type Reader} from '#core'
 import {isSameName} from '#thai'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {leaveApproverRoles, mandateCoversLeave} from './leave.abilities.ts'
-import {findLeaveDeciderAccount, type LeaveRow, undecidedLeave} from './leave.store.ts'
+import {findLeaveDeciderAccount, type LeaveRow, listUndecidedLeave} from './leave.store.ts'
 import {isIllness, type LeaveApprover} from './leave.ts'
 
 type LeaveWithUnit = {officialId: string; unitId: string; approver: LeaveApprover}
@@ -87,7 +87,7 @@ export const isLeaveAwaitingDecision = ({state, cancelFrom}: Pick<LeaveRow, 'sta
 /** Lists the pending leave requests that the user must decide, or record once they are signed on paper. */
 export async function listLeaveAwaitingUser(db: Reader, {actor, ability}: User): Promise<LeaveRow[]> {
   if (!canSome(ability, 'decide', 'OfficialLeave') && !canSome(ability, 'record', 'OfficialLeave')) return []
-  const rows = await undecidedLeave(db, ability)
+  const rows = await listUndecidedLeave(db, ability)
   if (rows.length === 0) return []
   const directory = await unitDirectory(db)
   return rows.filter(

@@ -6,7 +6,7 @@ import {agencyColumn, nameColumn} from '../list-columns.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   type calculateLeaveYearFigures,
-  type ListedPerson,
+  type LeaveTablePerson,
   leaveYearColumns,
   listLeavePeople,
   loadLeaveYearRows,
@@ -16,7 +16,7 @@ import {
 /**
  * A row of the yearly leave table. `figures` is calculated only when the table is sorted or summed by a leave figure.
  */
-type Row = ListedPerson & {figures?: ReturnType<typeof calculateLeaveYearFigures> | undefined}
+type Row = LeaveTablePerson & {figures?: ReturnType<typeof calculateLeaveYearFigures> | undefined}
 
 const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
 

@@ -9,12 +9,12 @@ import {isDepartedStatus, leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
-import type {TableField} from '../workbook/officials-form.ts'
+import type {PersonnelImportField} from '../workbook/officials-form.ts'
 import {toImportUnits} from '../workbook/unit-vocabulary.ts'
-import {dropDifferences, editableOfficials, hasDecidedDifferences} from './comparison.store.ts'
+import {deleteComparisonDifferences, hasDecidedDifferences, listOfficialsToCompare} from './comparison.store.ts'
 import {
+  buildComparisonImportFormat,
   comparedFields,
-  comparisonTableForm,
   type ExternalOfficialRow,
   listExportDifferences,
   parseExternalOfficialRow,
@@ -29,11 +29,11 @@ export const differenceEncryptionPurpose = 'difference.person'
  * (DPIS or SEIS). It changes no personnel file.
  * @throws Refusal `forbidden`
  */
-export async function comparisonIntake(
+export async function createComparisonUploadHandler(
   deps: Deps,
   {actor, ability}: Caller,
   about: ImportParameters,
-): Promise<ImportHandler<TableField>> {
+): Promise<ImportHandler<PersonnelImportField>> {
   if (!canSome(ability, 'edit', 'Comparison')) throw forbidden()
   const office = await findUploaderOffice(deps.db, actor)
   const units = toImportUnits(await allUnits(deps.db), (unitId) => can(ability, 'edit', 'Comparison', {unitId}))
@@ -41,7 +41,7 @@ export async function comparisonIntake(
   return {
     office,
     from: {label: 'comparison.add', href: `${comparisonsPath}/new`},
-    form: comparisonTableForm(units, deps.clock.today()),
+    form: buildComparisonImportFormat(units, deps.clock.today()),
     async take(tx, taken, table) {
       await compare(tx, deps.keys, head, taken, table)
       return {location: comparisonPath(taken.id), flash: {key: 'comparison.said.made'}}
@@ -61,11 +61,11 @@ async function compare(
   keys: Keys,
   head: ComparisonHeader,
   {id, name, again}: UploadReference,
-  table: ParsedTable<TableField>,
+  table: ParsedTable<PersonnelImportField>,
 ) {
   const before = again ? await clearUndecidedComparison(tx, id) : null
   const directory = await loadUnitDirectoryOnDate(tx.db)
-  const registered = await withEducation(tx.db, await editableOfficials(tx.db, tx.ability))
+  const registered = await withEducation(tx.db, await listOfficialsToCompare(tx.db, tx.ability))
   const byIndex = new Map(registered.map((row) => [row.nationalIdIndex, row]))
   const read = table.rows.map(parseExternalOfficialRow).map((theirs) => ({
     theirs,
@@ -136,7 +136,7 @@ function listMissingFromExport(
 async function clearUndecidedComparison(tx: Tx, id: string) {
   const row = await comparisons.lockForUpdate(tx, id, 'edit', null)
   if (await hasDecidedDifferences(tx.db, id)) throw conflict('comparison.problem.begun')
-  await dropDifferences(tx.db, id)
+  await deleteComparisonDifferences(tx.db, id)
   return row
 }
 
@@ -154,7 +154,7 @@ export const comparisonWithdrawal = comparisons.withdrawal({
   action: 'edit',
   version: 'none',
   async apply(tx, row, {reason}: ReasonOnlyInput) {
-    await dropDifferences(tx.db, row.id)
+    await deleteComparisonDifferences(tx.db, row.id)
     await comparisons.remove(tx, row, 'removed', {reason})
     await deleteUploadedFile(tx, row.id)
   },

@@ -23,14 +23,14 @@ import {
   validateRowSelection,
   withdrawalForm,
 } from '#web'
-import {choice, problemAt} from '#web/fields'
+import {buildFieldError, choice} from '#web/fields'
 import {hideUnneededConfirmation, unusualConfirmationFields} from '../official/unusual.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
 import {countDifferences, countOpenDifferences, selectDifferences} from './comparison.store.ts'
 import {comparedFields, maxComparedRows} from './comparison.ts'
 import {decideDifferences} from './difference.actions.ts'
-import {differenceRow, formatLiaisonByline} from './difference.page.ts'
+import {buildComparisonDifferenceRow, formatNameAndDateByline} from './difference.page.ts'
 import {
   comparisonPath,
   comparisonScopes,
@@ -74,7 +74,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
       lead: t('comparison.addLead'),
       verb: t('comparison.send'),
     }),
-    check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
+    check: ({file}) => (file ? [] : [buildFieldError('file', 'table.problem.noFile')]),
     ...buildImportFormOptions(deps, 'comparison', (_, {system, covers}: Input<typeof uploadFields>) => ({
       system,
       covers,
@@ -137,7 +137,7 @@ const comparisonList = (deps: Deps) =>
         ...{
           href: comparisonPath(id),
           name: fileName,
-          under: formatLiaisonByline(recordedByName, bangkokDay(recordedAt), t),
+          under: formatNameAndDateByline(recordedByName, bangkokDay(recordedAt), t),
         },
         ...{system, people, open: open.get(id) ?? 0},
       }))
@@ -237,9 +237,9 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
   }
   const locale = {directory: await unitDirectory(deps.db), lang: ctx.state.lang, t}
   const items = rows.map((row) => {
-    const {cells, ...who} = differenceRow(row, locale)
+    const {cells, ...who} = buildComparisonDifferenceRow(row, locale)
     const isOwn = row.officialId !== null && row.officialId === actor.officialId
-    const by = isSettled ? [formatLiaisonByline(row.settledByName, row.settledOn, t)] : []
+    const by = isSettled ? [formatNameAndDateByline(row.settledByName, row.settledOn, t)] : []
     return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}
   })
   return tickPage(place, items, before, shown, t)

@@ -13,7 +13,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import type {ComparisonDifference} from './tables.ts'
 
 /** Selects all officials whose personnel files the user maintains, sorted by name. */
-export const editableOfficials = (db: Reader, ability: Ability) =>
+export const listOfficialsToCompare = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
     .selectAll()
@@ -87,7 +87,7 @@ export const hasDecidedDifferences = async (db: Reader, comparisonId: string): P
     .limit(1)
     .executeTakeFirst()) !== undefined
 
-export const dropDifferences = (db: Writer, comparisonId: string) =>
+export const deleteComparisonDifferences = (db: Writer, comparisonId: string) =>
   db.deleteFrom('difference').where('comparisonId', '=', comparisonId).execute()
 
 /**

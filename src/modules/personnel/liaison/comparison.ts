@@ -1,18 +1,22 @@
 // Compares the rows of a DPIS or SEIS export with the personnel register.
 
 import {formatCellAsText} from '#lib/sheets'
-import {type CellProblem, isBlankOrDash, type TableForm, type TableRow} from '#lib/tables'
-import {type Day, plainNumber, readNationalId, sameText} from '#thai'
+import {type CellProblem, type ImportTableDefinition, isBlankOrDash, type TableRow} from '#lib/tables'
+import {type Day, isSameNormalisedText, normaliseIdentifierNumber, readNationalId} from '#thai'
 import {type OfficialRow, readOfficialField} from '../official/official-row.ts'
-import {typeOfLevel} from '../position/position-level.ts'
+import {inferPositionTypeFromLevel} from '../position/position-level.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/columns.ts'
-import {alternativePersonnelHeadings, officialsForm, type TableField} from '../workbook/officials-form.ts'
+import {
+  alternativePersonnelHeadings,
+  buildPersonnelImportFormat,
+  type PersonnelImportField,
+} from '../workbook/officials-form.ts'
 import {mayHaveLevel} from '../workbook/position-vocabulary.ts'
 import {type CellParseResult, validCell} from '../workbook/read-cell.ts'
 import {readFirstNameCell, readNationalIdCell, readSurnameCell, readTitleCell} from '../workbook/read-person.ts'
 import {readLevelCell, readPositionTypeCell, readSalaryCell} from '../workbook/read-position.ts'
-import {rowCells} from '../workbook/row-cells.ts'
+import {createRowCellReader} from '../workbook/row-cells.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
 
 export const maxComparedRows = 10_000
@@ -55,8 +59,11 @@ const statusHeadings = {
  * Defines the columns of a DPIS or SEIS export. They follow the personnel workbook, but only the national ID is
  * required.
  */
-export function comparisonTableForm(units: readonly ImportUnit[], today: Day): TableForm<TableField> {
-  const {columns, ...form} = officialsForm(units, today)
+export function buildComparisonImportFormat(
+  units: readonly ImportUnit[],
+  today: Day,
+): ImportTableDefinition<PersonnelImportField> {
+  const {columns, ...form} = buildPersonnelImportFormat(units, today)
   return {
     ...form,
     maxRows: maxComparedRows,
@@ -85,8 +92,8 @@ export type ExternalOfficialRow = {
   problems: CellProblem[]
 }
 
-export function parseExternalOfficialRow(row: TableRow<TableField>): ExternalOfficialRow {
-  const {cell, has, take, problems} = rowCells(row)
+export function parseExternalOfficialRow(row: TableRow<PersonnelImportField>): ExternalOfficialRow {
+  const {cell, has, take, problems} = createRowCellReader(row)
   const of = (
     field: PersonnelColumnField,
     read: (text: string) => CellParseResult<string | number | null> = validCell,
@@ -100,7 +107,7 @@ export function parseExternalOfficialRow(row: TableRow<TableField>): ExternalOff
     const written = take('positionType', readPositionTypeCell(cell('positionType')))
     const read = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
     return read
-      ? `${written ?? read.type ?? typeOfLevel(read.level) ?? ''} ${read.level}`
+      ? `${written ?? read.type ?? inferPositionTypeFromLevel(read.level) ?? ''} ${read.level}`
       : read === null
         ? ''
         : undefined
@@ -113,7 +120,7 @@ export function parseExternalOfficialRow(row: TableRow<TableField>): ExternalOff
       birthDate: of('birthDate'),
       enteredOn: of('enteredOn'),
       personnelType: of('personnelType') || undefined,
-      positionNumber: of('positionNumber', (text) => validCell(plainNumber(text))),
+      positionNumber: of('positionNumber', (text) => validCell(normaliseIdentifierNumber(text))),
       positionTitle: of('positionTitle'),
       positionLevel: level(),
       positionSince: of('positionSince'),
@@ -148,10 +155,10 @@ export function matchesExternalValue(
 ): boolean {
   if (field === 'unitId') return ours === theirs || directory.get(ours)?.officeId === theirs
   if (field === 'positionLevel' && theirs.startsWith(' ')) return ours.endsWith(theirs)
-  if (field === 'positionNumber') return plainNumber(ours) === theirs
+  if (field === 'positionNumber') return normaliseIdentifierNumber(ours) === theirs
   // DPIS may hold only the level of education, without the name of the degree.
   if (field === 'education' && ours.startsWith(`${theirs} `)) return true
-  return ours === theirs || sameText(ours, theirs)
+  return ours === theirs || isSameNormalisedText(ours, theirs)
 }
 
 export const listExportDifferences = (row: OfficialRow, values: ComparedValues, directory: UnitDirectory) =>

@@ -20,8 +20,8 @@ import {type OfficialFormBody, toOfficialFormValues} from '../official/change/in
 import {correctOfficial, createOfficial} from '../official/official.actions.ts'
 import {findOfficialByNationalId} from '../official/official-batch.store.ts'
 import {datedKinds, fieldsByDatedKind, loggedOfficialFields} from '../official/official-correction.ts'
-import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
-import {atWork, leftService} from '../official/official-status.ts'
+import {findVisibleOfficial, lockVisibleOfficial} from '../official/official-file.store.ts'
+import {atWorkStatus, leftService} from '../official/official-status.ts'
 import {unusualConfirmationField} from '../official/unusual.ts'
 import {listOrderLines, orders} from '../order/order.store.ts'
 import {grantsMandate} from '../order/order.ts'
@@ -62,7 +62,11 @@ export async function decideDifferences(tx: Tx, keys: Keys, id: string, about: s
  * @returns the number of differences changed
  * @throws Refusal `conflict`
  */
-export async function toggleDifferencesEntered(tx: Tx, from: 'toKey' | 'keyed', ticks: RowSelection): Promise<number> {
+export async function toggleDifferencesEnteredExternally(
+  tx: Tx,
+  from: 'toKey' | 'keyed',
+  ticks: RowSelection,
+): Promise<number> {
   const rows = requireSelectedRows(await selectDifferences(tx.db, tx.ability, {state: from}).execute(), ticks)
   await changeDifferenceStates(tx, rows, from === 'toKey' ? 'keyed' : 'toKey')
   return rows.length
@@ -151,8 +155,8 @@ async function addOfficialFromExport(
 ): Promise<void> {
   const values = decryptPerson(keys, personSealed ?? '')
   const known = await findOfficialByNationalId(tx.db, keys, values.nationalId)
-  if (known && (await visibleOfficial(tx.db, tx.ability, known.id))) return
-  await createOfficial(tx, keys, {status: atWork, ...toFormBody(values), ...confirming})
+  if (known && (await findVisibleOfficial(tx.db, tx.ability, known.id))) return
+  await createOfficial(tx, keys, {status: atWorkStatus, ...toFormBody(values), ...confirming})
 }
 
 function decryptPerson(keys: Keys, sealed: string): ComparedValues & {nationalId: string} {
@@ -219,7 +223,7 @@ export async function listOrderLinesForExternalEntry(
  * applies to all entries.
  * @returns the number of entries changed
  */
-export async function toggleOrderLinesEntered(
+export async function toggleOrderLinesEnteredExternally(
   tx: Tx,
   id: string,
   from: 'toKey' | 'keyed',
@@ -249,9 +253,9 @@ export async function toggleOrderLinesEntered(
  * @returns the number of entries marked
  * @throws Refusal `conflict`
  */
-export async function markOrdersEntered(tx: Tx, ticks: RowSelection): Promise<number> {
+export async function markOrdersEnteredExternally(tx: Tx, ticks: RowSelection): Promise<number> {
   let count = 0
   for (const {id} of requireSelectedRows(await listOrdersForExternalEntry(tx.db, tx.ability), ticks))
-    count += await toggleOrderLinesEntered(tx, id, 'toKey')
+    count += await toggleOrderLinesEnteredExternally(tx, id, 'toKey')
   return count
 }

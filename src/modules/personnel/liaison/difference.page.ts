@@ -18,14 +18,14 @@ function valueText(about: string, value: string | null, {directory, lang}: Liais
   return isDay(value) ? formatDay(value, lang, 'short') : value
 }
 
-export const formatLiaisonByline = (name: string | null, day: string | null, t: Translate): string =>
+export const formatNameAndDateByline = (name: string | null, day: string | null, t: Translate): string =>
   name && day ? t('liaison.byWhom', {name, day}) : ''
 
 /**
  * Builds the table row of a difference: the field, the register's value and the export's value. For an unreadable
  * export row, shows its row number and problems.
  */
-export function differenceRow(row: ComparisonDifference, locale: LiaisonDisplayContext): TickRow {
+export function buildComparisonDifferenceRow(row: ComparisonDifference, locale: LiaisonDisplayContext): TickRow {
   const {id, name, officialId, about, ours, theirs} = row
   const {directory, t} = locale
   const who = {
@@ -47,7 +47,7 @@ export function differenceRow(row: ComparisonDifference, locale: LiaisonDisplayC
 /** Describes a difference as pairs of label and value, in Thai. */
 export async function describeDifference(db: Reader, row: ComparisonDifference): Promise<string[][]> {
   const t = translator('th')
-  const {cells} = differenceRow(row, {directory: await loadUnitDirectoryOnDate(db), lang: 'th', t})
+  const {cells} = buildComparisonDifferenceRow(row, {directory: await loadUnitDirectoryOnDate(db), lang: 'th', t})
   const names = row.about === 'unread' ? ['row', 'problem'] : ['about', 'ours', 'theirs']
   return names.flatMap((name, at) => (cells[at] ? [[t(`comparison.field.${name}`), String(cells[at])]] : []))
 }

@@ -23,18 +23,18 @@ import {officialsByIds, orders} from '../order/order.store.ts'
 import {formatOrderNumber, orderPath, statusAfterOrderAction} from '../order/order.ts'
 import {formatNewPosition} from '../order/paper/paper.text.ts'
 import {findReinstatementIds, formatOrderKind} from '../order/reinstatement.ts'
-import {renewalText} from '../order/renewal/renewal.ts'
+import {formatRenewalContractNumber} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {countDifferences, selectComparisonSystems, selectDifferences} from './comparison.store.ts'
 import {isComparedField, readComparedRegisterValue} from './comparison.ts'
 import {
   listOrderLinesForExternalEntry,
-  markOrdersEntered,
-  toggleDifferencesEntered,
-  toggleOrderLinesEntered,
+  markOrdersEnteredExternally,
+  toggleDifferencesEnteredExternally,
+  toggleOrderLinesEnteredExternally,
 } from './difference.actions.ts'
-import {differenceRow, formatLiaisonByline, type LiaisonDisplayContext} from './difference.page.ts'
+import {buildComparisonDifferenceRow, formatNameAndDateByline, type LiaisonDisplayContext} from './difference.page.ts'
 import {listOrdersForExternalEntry, selectExternallyEnteredOrders} from './keying.store.ts'
 import {
   differencesExternalEntryPath,
@@ -65,17 +65,17 @@ export function externalEntryRoutes(router: Routes, deps: Deps): void {
   form('orders', {
     ...list(externalEntryPath, 'draft', 'Order'),
     model: (_, shown, ctx) => ordersPage(ctx, deps, shown),
-    run: (tx, _, input) => markOrdersEntered(tx, toRowSelection(input)),
+    run: (tx, _, input) => markOrdersEnteredExternally(tx, toRowSelection(input)),
   })
   form('lines', {
     ...list(orderExternalEntryPath(':id'), 'draft', 'Order'),
     model: (_, shown, ctx) => linesPage(ctx, deps, shown),
-    run: (tx, view, input, {param}) => toggleOrderLinesEntered(tx, param('id'), view, toRowSelection(input)),
+    run: (tx, view, input, {param}) => toggleOrderLinesEnteredExternally(tx, param('id'), view, toRowSelection(input)),
   })
   form('differences', {
     ...list(differencesExternalEntryPath, 'edit', 'Comparison'),
     model: (_, shown, ctx) => differencesPage(ctx, deps, shown),
-    run: (tx, view, input) => toggleDifferencesEntered(tx, view, toRowSelection(input)),
+    run: (tx, view, input) => toggleDifferencesEnteredExternally(tx, view, toRowSelection(input)),
   })
 }
 
@@ -144,7 +144,7 @@ const lineText = (
     directory.get(line.toUnitId ?? '')?.label,
     line.toDepartment,
     line.otherOffice,
-    renewalText(line, t),
+    formatRenewalContractNumber(line, t),
     line.toSalary !== null && (seesPay ? t('order.changeOf.salary', {salary: line.toSalary}) : t('order.hiddenSalary')),
     line.untilOn && t('order.changeOf.until', {day: line.untilOn}),
     statusAfterOrderAction[line.action],
@@ -188,7 +188,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const items = rows.map(({id, officialId, line, tick}) => {
     const row = people.get(officialId)
     const isSeen = row !== undefined && can(ability, 'read', 'Official', row, 'salary')
-    const by = formatLiaisonByline(tick?.keyedByName ?? null, tick?.keyedOn ?? null, t)
+    const by = formatNameAndDateByline(tick?.keyedByName ?? null, tick?.keyedOn ?? null, t)
     return {
       id,
       name: row ? fullName(row) : '',
@@ -232,13 +232,17 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     const file = people.get(row.officialId ?? '')
     // Show the personnel file's current value for entry, rather than the value at the time of the comparison.
     const isNow = state === 'toKey' && file !== undefined && can(ability, 'export', 'Official', file)
-    const {cells, ...who} = differenceRow(
+    const {cells, ...who} = buildComparisonDifferenceRow(
       isNow && isComparedField(row.about) ? {...row, ours: readComparedRegisterValue(file, row.about)} : row,
       locale,
     )
     return {
       ...who,
-      cells: [...cells, systems.get(row.comparisonId) ?? '', formatLiaisonByline(row.settledByName, row.settledOn, t)],
+      cells: [
+        ...cells,
+        systems.get(row.comparisonId) ?? '',
+        formatNameAndDateByline(row.settledByName, row.settledOn, t),
+      ],
     }
   })
   return tickPage(place, items, before, shown, t)

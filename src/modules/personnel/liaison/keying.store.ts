@@ -43,7 +43,7 @@ export const listOrdersForExternalEntry = (db: Reader, ability: Ability) =>
 const cachedPendingOrders = cached((db: Reader) => selectPendingOrders(db).selectAll().execute())
 
 /** Lists the orders that the user must still enter in DPIS or SEIS, unsorted, from a cache that all users share. */
-export const cachedOrdersForExternalEntry = async (db: Reader, ability: Ability) =>
+export const listCachedOrdersForExternalEntry = async (db: Reader, ability: Ability) =>
   (await cachedPendingOrders(db)).filter((order) => can(ability, 'draft', 'Order', order))
 
 export const selectExternallyEnteredOrders = (db: Reader, ability: Ability) =>

@@ -2,11 +2,11 @@ import type {Reader, ReasonOnlyInput, Tx} from '#core'
 import {forbidden, invalid} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {attachUploads, filesOfRecords, removeFile} from '#services/files'
-import {type Day, numberKey} from '#thai'
+import {type Day, toIdentifierComparisonKey} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
-import {editableUnits} from '../workbook/office.ts'
+import {listHrManagedUnitIds} from '../workbook/office.ts'
 import {commissionLetters} from './liaison.ts'
 import type {CommissionLetter} from './tables.ts'
 
@@ -28,14 +28,14 @@ export const commissionAnswerFields = {
 }
 
 const problemIf = (is: boolean, field: string, why: string) =>
-  is ? [problemAt(field, `commissionLetter.problem.${why}`)] : []
+  is ? [buildFieldError(field, `commissionLetter.problem.${why}`)] : []
 
 const isAfter = (day?: Day | null, other?: Day | null): boolean => Boolean(day && other && day > other)
 
 type UserContext = Pick<Tx, 'ability' | 'actor' | 'today'> & {db: Reader}
 
 async function provinceOf({db, actor}: UserContext, row: CommissionLetter | null): Promise<string> {
-  const [unitId] = editableUnits(actor)
+  const [unitId] = listHrManagedUnitIds(actor)
   if (!unitId) throw forbidden()
   return row?.unitId ?? provinceOfUnit(db, unitId)
 }
@@ -55,7 +55,9 @@ export async function validateCommissionLetter(
     .where('unitId', '=', await provinceOf(writer, row))
     .where('id', '!=', row?.id ?? '')
     .execute()
-  const isDuplicate = others.some((it) => it.datedOn === datedOn && numberKey(it.number) === numberKey(number))
+  const isDuplicate = others.some(
+    (it) => it.datedOn === datedOn && toIdentifierComparisonKey(it.number) === toIdentifierComparisonKey(number),
+  )
   return [
     ...problemIf(isDuplicate, 'number', 'there'),
     ...problemIf(isAfter(datedOn, writer.today), 'datedOn', 'notYet'),

@@ -5,7 +5,7 @@ import {loadTimeline} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, fact, formGroup, type Routes, show, translatorFor, withdrawalForm} from '#web'
-import {formatLiaisonByline} from './difference.page.ts'
+import {formatNameAndDateByline} from './difference.page.ts'
 import {
   answerCommissionLetter,
   commissionAnswerFields,
@@ -136,7 +136,7 @@ const letterList = (deps: Deps) =>
       },
       {
         label: 'commissionLetter.field.answerer',
-        of: ({answerer, answeredOn}, {t}) => formatLiaisonByline(answerer, answeredOn, t),
+        of: ({answerer, answeredOn}, {t}) => formatNameAndDateByline(answerer, answeredOn, t),
       },
       {label: 'comparison.field.state', arranged: {name: 'state'}, of: (row, {today, t}) => statusBadge(row, today, t)},
     ],

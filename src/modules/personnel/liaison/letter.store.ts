@@ -9,5 +9,5 @@ const unanswered = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .where('answeredOn', 'is', null),
 )
 
-export const lettersToAnswer = (db: Reader, ability: Ability) =>
+export const listUnansweredCommissionLetters = (db: Reader, ability: Ability) =>
   unanswered(db, {rows: visible(ability, 'read', 'CommissionLetter', 'commissionLetter')})

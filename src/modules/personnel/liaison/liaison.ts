@@ -3,7 +3,7 @@
 
 import {type Ability, type Action, canSome, type DefineAbilities, entity, type Subject, type Translate} from '#core'
 import {pageHead} from '#web'
-import {registrars} from '../abilities.ts'
+import {personnelRegisterRoles} from '../abilities.ts'
 import type {} from './tables.ts'
 
 export const liaisonPath = '/personnel/liaison'
@@ -27,7 +27,8 @@ export const comparisonScopes = ['named', 'all'] as const
  * letters.
  */
 export const liaisonAbilities: DefineAbilities = ({allow, has, units, provinces}) => {
-  if (has(...registrars)) allow(['read', 'edit'], 'Comparison', {unitId: {$in: units(...registrars)}})
+  if (has(...personnelRegisterRoles))
+    allow(['read', 'edit'], 'Comparison', {unitId: {$in: units(...personnelRegisterRoles)}})
   if (has('hr-head', 'hr-officer'))
     allow(['read', 'edit'], 'CommissionLetter', {unitId: {$in: provinces('hr-head', 'hr-officer')}})
   if (has('head-of-office')) allow('read', 'CommissionLetter', {unitId: {$in: provinces('head-of-office')}})

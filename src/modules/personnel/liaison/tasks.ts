@@ -1,11 +1,11 @@
 import {type Caller, canSome, type Deps} from '#core'
 import {sumCounts} from '#lib'
 import {literalMessage} from '#services/briefing'
-import {countTask, loadTaskItems, type Task} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, type Task} from '#services/tasks'
 import {formatOrderNumber} from '../order/order.ts'
 import {countDifferences} from './comparison.store.ts'
-import {cachedOrdersForExternalEntry} from './keying.store.ts'
-import {lettersToAnswer} from './letter.store.ts'
+import {listCachedOrdersForExternalEntry} from './keying.store.ts'
+import {listUnansweredCommissionLetters} from './letter.store.ts'
 import {
   commissionLetterPath,
   differencesExternalEntryPath,
@@ -15,7 +15,7 @@ import {
 
 export async function externalEntryTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const [orders, differences] = await Promise.all([
-    canSome(ability, 'draft', 'Order') ? cachedOrdersForExternalEntry(db, ability) : [],
+    canSome(ability, 'draft', 'Order') ? listCachedOrdersForExternalEntry(db, ability) : [],
     canSome(ability, 'edit', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
   ])
   const toKey = sumCounts(differences.map(({count}) => count))
@@ -28,14 +28,14 @@ export async function externalEntryTasks({db}: Deps, {ability}: Caller): Promise
       })),
   )
   return [
-    ...countTask('liaison.tile.orders', orders.length, externalEntryPath, named),
-    ...countTask('liaison.tile.differences', toKey, differencesExternalEntryPath),
+    ...buildSummaryTask('liaison.tile.orders', orders.length, externalEntryPath, named),
+    ...buildSummaryTask('liaison.tile.differences', toKey, differencesExternalEntryPath),
   ]
 }
 
 export async function commissionLetterTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', 'CommissionLetter')) return []
-  const rows = await lettersToAnswer(db, ability)
+  const rows = await listUnansweredCommissionLetters(db, ability)
   return rows.map(({id, number, title, dueOn}) => ({
     label: {key: 'commissionLetter.task'},
     about: {key: 'commissionLetter.taskAbout', values: {number, title}},

@@ -66,24 +66,24 @@ const selectOrderLines = (db: Reader, provinceId: string, from: Day) =>
  * The causes of joining that the staff balance lists by name. All other causes of joining or leaving are combined,
  * because a small count of dismissals or failed probations would identify a person.
  */
-export const reportedEntryCauses: OrderAction[] = ['instate', 'move-in']
+export const reportedJoiningReasons: OrderAction[] = ['instate', 'move-in']
 export const reportedDepartureCauses: OrderAction[] = ['retire', 'resign', 'move-out']
 
 export type StaffMovement = {id: string; personnelType: string; action: OrderAction | null}
-export type StaffBalance = Awaited<ReturnType<typeof readStaffBalance>>
+export type StaffTurnover = Awaited<ReturnType<typeof readStaffTurnover>>
 
 /**
  * Lists the staff who joined or left the province from the start of a fiscal year to the end of `lastDay`. A departure
  * is dated on the last day in service. The people are taken from service histories, and personnel orders supply only
  * the reason, so opening staff plus joiners minus leavers always equals closing staff.
  */
-export async function readStaffBalance(db: Reader, provinceId: string, fiscalYear: number, lastDay: Day) {
+export async function readStaffTurnover(db: Reader, provinceId: string, fiscalYear: number, lastDay: Day) {
   const from = fiscalYearStart(fiscalYear)
   const people = await readService(db, provinceId)
   const lines = await selectOrderLines(db, provinceId, from)
     .select(['line.officialId', 'line.action', 'personnelOrder.effectiveOn'])
     .where('personnelOrder.state', 'in', ['applied', 'in-force'])
-    .where('line.action', 'in', [...reportedEntryCauses, ...reportedDepartureCauses])
+    .where('line.action', 'in', [...reportedJoiningReasons, ...reportedDepartureCauses])
     .execute()
   const linesByOfficial = Map.groupBy(lines, ({officialId}) => officialId)
   const findAction = (id: string, day: Day, actions: OrderAction[]) =>
@@ -96,7 +96,7 @@ export async function readStaffBalance(db: Reader, provinceId: string, fiscalYea
     for (const day of changeDays) {
       const dayBefore = addDays(day, -1)
       if (isInPeriod(day) && servesOn(day) && !servesOn(dayBefore))
-        entries.push({id, personnelType, action: findAction(id, day, reportedEntryCauses)})
+        entries.push({id, personnelType, action: findAction(id, day, reportedJoiningReasons)})
       if (isInPeriod(dayBefore) && servesOn(dayBefore) && !servesOn(day)) {
         const hasReachedAge = retiresOn && enteredOn < retiresOn && retiresOn <= day
         departures.push({

@@ -10,9 +10,9 @@ import {
   countPeopleByOrderAction,
   listPositionOccupancy,
   listProvinceStaffOnDate,
-  readStaffBalance,
+  readStaffTurnover,
 } from './live.store.ts'
-import {buildStaffBalanceBlocks} from './staff-balance.ts'
+import {buildStaffTurnoverBlocks} from './staff-balance.ts'
 
 const reportDate = ({fiscalYear, on}: LivePageRequest): Day =>
   fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on
@@ -100,7 +100,7 @@ export const hrPlan: LivePage = async (context) => {
     text: t('yearTold.plan.postsBasis'),
     table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
   }
-  const {departures} = await readStaffBalance(db, provinceId, fiscalYear, day)
+  const {departures} = await readStaffTurnover(db, provinceId, fiscalYear, day)
   const retirees = departures.filter(({action}) => action === 'retire')
   const remaining = staff.filter(({id}) => !retirees.some((retiree) => retiree.id === id))
   const leaving = (year: number) => [
@@ -161,7 +161,7 @@ export const hrReport: LivePage = async (context) => {
         ],
       },
     },
-    ...(await buildStaffBalanceBlocks(context, day)),
+    ...(await buildStaffTurnoverBlocks(context, day)),
     {
       heading: t('yearTold.report.moved'),
       text: t('yearTold.report.between', {from, day}),

@@ -3,11 +3,11 @@ import type {LivePageBlock, LivePageRequest} from '#services/live-pages'
 import {type Day, formatNumber} from '#thai'
 import type {OrderAction} from '../order/order.ts'
 import {
-  readStaffBalance,
+  readStaffTurnover,
   reportedDepartureCauses,
-  reportedEntryCauses,
-  type StaffBalance,
+  reportedJoiningReasons,
   type StaffMovement,
+  type StaffTurnover,
 } from './live.store.ts'
 
 /**
@@ -16,7 +16,7 @@ import {
  */
 async function explainOpening(
   {readPublished, fiscalYear, t}: LivePageRequest,
-  {day, serving, remaining}: StaffBalance['opening'],
+  {day, serving, remaining}: StaffTurnover['opening'],
 ) {
   const year = fiscalYear - 1
   const blocks = (await readPublished?.(year)) ?? []
@@ -37,9 +37,9 @@ async function explainOpening(
     .slice(0, 1)
 }
 
-export async function buildStaffBalanceBlocks(context: LivePageRequest, day: Day): Promise<LivePageBlock[]> {
+export async function buildStaffTurnoverBlocks(context: LivePageRequest, day: Day): Promise<LivePageBlock[]> {
   const {db, provinceId, fiscalYear, t} = context
-  const {opening, entries, departures, closing} = await readStaffBalance(db, provinceId, fiscalYear, day)
+  const {opening, entries, departures, closing} = await readStaffTurnover(db, provinceId, fiscalYear, day)
   const row = (key: string, count: number) => [t(key), formatNumber(count)]
   const countByCause = (movements: StaffMovement[], named: OrderAction[], otherKey: string) =>
     [...named, null].map((cause) =>
@@ -47,7 +47,7 @@ export async function buildStaffBalanceBlocks(context: LivePageRequest, day: Day
     )
   const rows = [
     row('yearTold.balance.opening', opening.remaining),
-    ...countByCause(entries, reportedEntryCauses, 'yearTold.balance.otherEntries'),
+    ...countByCause(entries, reportedJoiningReasons, 'yearTold.balance.otherEntries'),
     row('yearTold.balance.entries', entries.length),
     ...countByCause(departures, reportedDepartureCauses, 'yearTold.balance.otherDepartures'),
     row('yearTold.balance.departures', departures.length),

@@ -26,7 +26,7 @@ import {
   toOfficialColumns,
   toPostingColumns,
 } from './official-row.ts'
-import {leftService, resolveOfficialStatus, servesElsewhere, toStoredOfficialStatus} from './official-status.ts'
+import {leftService, resolveOfficialStatus, servingElsewhereStatus, toStoredOfficialStatus} from './official-status.ts'
 import {insertOfficialRows, updateOfficialRows} from './official-write.store.ts'
 
 /** Loads officials by the blind indexes of their national IDs. `lock` locks their rows for the transaction. */
@@ -139,7 +139,7 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
 async function changeStatuses(db: Writer, changes: OfficialChange[], times: Times): Promise<void> {
   const stated = changes.filter(({row, values}) => resolveOfficialStatus(row) !== resolveOfficialStatus(values))
   const movers = stated.filter(
-    ({row, values}) => row.status === leftService && resolveOfficialStatus(values) === servesElsewhere,
+    ({row, values}) => row.status === leftService && resolveOfficialStatus(values) === servingElsewhereStatus,
   )
   const exits = await loadDatedRowsInForce(
     db,
@@ -193,7 +193,7 @@ async function changePostings(
     postingFields.some((field) => change.row[field] !== change.values[field])
   const moved = changes.filter((change) => isMove(change) || change.row.positionSince !== change.values.positionSince)
   if (moved.length === 0) return
-  const inForce = await postingsInForce(
+  const inForce = await loadStartedPostingsByOfficial(
     db,
     moved.map(({row}) => row.id),
   )
@@ -217,7 +217,7 @@ async function changePostings(
 }
 
 /** The valid postings by official, latest first. Those that begin in the future are left out. */
-export async function postingsInForce(db: Reader, ids: string[]) {
+export async function loadStartedPostingsByOfficial(db: Reader, ids: string[]) {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialPosting')

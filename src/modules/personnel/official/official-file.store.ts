@@ -16,15 +16,19 @@ const ifVisible = (ability: Ability, row: OfficialRow | undefined): OfficialRow 
   row && can(ability, 'read', 'Official', row) ? row : undefined
 
 /** Loads an official. Returns undefined both if the official does not exist and if the user may not see them. */
-export const visibleOfficial = async (db: Reader, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
+export const findVisibleOfficial = async (db: Reader, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
   ifVisible(ability, (await officialRows(db, {id}))[0] as OfficialRow | undefined)
 
 /** Loads an official whom the user may see, and locks the row for the rest of the transaction. */
 export const lockVisibleOfficial = async (db: Writer, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
   ifVisible(ability, (await lockRow(db, oneOfficial(db, id)).executeTakeFirst()) as OfficialRow | undefined)
 
-export const datedTables = {posting: 'officialPosting', salary: 'officialSalary', status: 'officialStatus'} as const
-export type DatedKind = keyof typeof datedTables
+export const officialHistoryTables = {
+  posting: 'officialPosting',
+  salary: 'officialSalary',
+  status: 'officialStatus',
+} as const
+export type DatedKind = keyof typeof officialHistoryTables
 
 export type PostingRow = OfficialDatedRow & PostingColumns
 type SalaryRow = OfficialDatedRow & {salary: number | null}
@@ -102,7 +106,7 @@ export const loadOfficialDatedRows = async (db: Reader, officialId: string): Pro
 /** Officials with a recorded change whose day has come, in order of id. */
 export async function listOfficialsWithDueChanges(db: Reader, today: Day): Promise<string[]> {
   const found = new Set<string>()
-  for (const table of Object.values(datedTables)) {
+  for (const table of Object.values(officialHistoryTables)) {
     const rows = await db
       .selectFrom(table)
       .select('officialId')
@@ -141,14 +145,14 @@ export async function insertDatedRow<K extends DatedKind>(
 ): Promise<void> {
   await supersedeDatedRows(db, kind, supersedes, row.recordedAt)
   await db
-    .insertInto(datedTables[kind])
+    .insertInto(officialHistoryTables[kind])
     .values(row as never)
     .execute()
 }
 
 export const supersedeDatedRows = (db: Writer, kind: DatedKind, ids: string[], now: string): Promise<void> =>
   inBatches(ids, (batch) =>
-    db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
+    db.updateTable(officialHistoryTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
   )
 
 /**
@@ -172,5 +176,5 @@ export async function reclassifyStatusRow(
 /** Clears the `pending` flag of posting, salary or status rows whose effective date has arrived. */
 export async function activateDatedRows(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {
   if (ids.length === 0) return
-  await db.updateTable(datedTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()
+  await db.updateTable(officialHistoryTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()
 }

@@ -26,11 +26,15 @@ export async function loadOfficialNameParts(db: Reader, ids: string[]): Promise<
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-export const officialNames = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
+export const loadOfficialNames = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
   new Map([...(await loadOfficialNameParts(db, ids))].map(([id, person]) => [id, fullName(person)]))
 
 /** Those of these officials that the reader may read, by id. */
-export async function visibleOfficials(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Named>> {
+export async function loadVisibleOfficialsById(
+  db: Reader,
+  ability: Ability,
+  ids: string[],
+): Promise<Map<string, Named>> {
   if (ids.length === 0) return new Map()
   const rows = await db
     .selectFrom('official')
@@ -42,7 +46,7 @@ export async function visibleOfficials(db: Reader, ability: Ability, ids: string
 }
 
 /** The officials that an ability may correct, in name order, with the ministry of their unit. */
-export const officialsToEdit = (db: Reader, ability: Ability) =>
+export const selectCorrectableOfficials = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')

@@ -1,7 +1,7 @@
 // Builds an official's database row from plain values, including its encrypted and calculated columns.
 
 import {blindIndex, type Keys, seal, unseal} from '#lib'
-import {nationalIdPurpose as purpose, searchText, sortKey, stripThousandsSeparators} from '#thai'
+import {buildNormalisedSearchText, nationalIdPurpose as purpose, sortKey, stripThousandsSeparators} from '#thai'
 import {retirementAge, retirementDay} from '../retirement/retirement.ts'
 import type {OfficialTable, PostingColumns} from '../tables.ts'
 import type {ParsedOfficial} from '../workbook/reading.ts'
@@ -24,7 +24,7 @@ export const encryptNationalId = (keys: Pick<Keys, 'field'>, nationalId: string)
 export const decryptNationalId = (keys: Pick<Keys, 'field'>, sealed: string): string => unseal(keys, purpose, sealed)
 
 /** The national id; null if its key is lost, as after a restore without keys. */
-export function readableNationalId(
+export function tryDecryptNationalId(
   keys: Pick<Keys, 'field'>,
   {nationalIdSealed}: Pick<OfficialTable, 'nationalIdSealed'>,
 ): string | null {
@@ -44,7 +44,7 @@ type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retires
 export function deriveOfficialColumns(official: OfficialValues, formerNames: string | null = null): Derived {
   const {firstName, surname, positionTitle, positionNumber, birthDate} = official
   // Put the surname both before and after the first name, so that a search finds the name in either order.
-  const sought = searchText(
+  const sought = buildNormalisedSearchText(
     surname,
     firstName,
     surname,
@@ -53,7 +53,7 @@ export function deriveOfficialColumns(official: OfficialValues, formerNames: str
   )
   // Former names follow a space. Search text has no other spaces, so a query can exclude them for users who may not see
   // former names.
-  const former = formerNames ? ` ${searchText(formerNames)}` : ''
+  const former = formerNames ? ` ${buildNormalisedSearchText(formerNames)}` : ''
   const key = sortKey(firstName, surname)
   return {
     sortKey: key,

@@ -12,7 +12,7 @@ export const officialStatuses = [
 export type OfficialStatus = (typeof officialStatuses)[number]
 
 /** The status 'at work', which is the default. */
-export const atWork: OfficialStatus = 'ปฏิบัติราชการ'
+export const atWorkStatus: OfficialStatus = 'ปฏิบัติราชการ'
 
 export const onStudyLeave: OfficialStatus = 'ลาศึกษาต่อ'
 
@@ -20,12 +20,12 @@ export const onStudyLeave: OfficialStatus = 'ลาศึกษาต่อ'
  * The value of a list's status filter that selects officials who have neither left the service nor moved out of the
  * province.
  */
-export const inService = 'in-service'
+export const inServiceFilter = 'in-service'
 /** The value of a list's status filter that selects all officials, including those who have left. */
 export const anyStatus = 'all'
 
 /** The status of a suspended official, who keeps the position but does not work. */
-export const suspended: OfficialStatus = 'พักราชการ'
+export const suspendedStatus: OfficialStatus = 'พักราชการ'
 
 /**
  * The status of an official who has left the service. The file is kept, but the official is no longer counted and does
@@ -38,23 +38,23 @@ export const leftService: OfficialStatus = 'พ้นจากราชการ
  * `leftService` plus `isElsewhere`, so that one comparison finds current staff. Use `resolveOfficialStatus` to show a
  * status or count service.
  */
-export const servesElsewhere: OfficialStatus = 'รับราชการที่อื่น'
+export const servingElsewhereStatus: OfficialStatus = 'รับราชการที่อื่น'
 
 export type StoredStatus = {status: string; isElsewhere?: number | null | undefined}
 
 export const resolveOfficialStatus = ({status, isElsewhere}: StoredStatus): OfficialStatus =>
-  status === leftService && isElsewhere === 1 ? servesElsewhere : (status as OfficialStatus)
+  status === leftService && isElsewhere === 1 ? servingElsewhereStatus : (status as OfficialStatus)
 
 export const toStoredOfficialStatus = (status: OfficialStatus): {status: OfficialStatus; isElsewhere: number | null} =>
-  status === servesElsewhere ? {status: leftService, isElsewhere: 1} : {status, isElsewhere: null}
+  status === servingElsewhereStatus ? {status: leftService, isElsewhere: 1} : {status, isElsewhere: null}
 
-export const departureStatuses = [servesElsewhere, leftService] as const
+export const departureStatuses = [servingElsewhereStatus, leftService] as const
 
 /** Whether a status means that the official has left the service or serves elsewhere. */
 export const isDepartedStatus = (status: string | null | undefined): boolean =>
-  status === leftService || status === servesElsewhere
+  status === leftService || status === servingElsewhereStatus
 
-export const offDutyStatuses: readonly string[] = [leftService, servesElsewhere, suspended]
+export const offDutyStatuses: readonly string[] = [leftService, servingElsewhereStatus, suspendedStatus]
 
 /**
  * Informal Thai terms for each status. A departure followed by a date is not matched, because that date may be in the
@@ -63,7 +63,7 @@ export const offDutyStatuses: readonly string[] = [leftService, servesElsewhere,
 const informalStatusPatterns: readonly [RegExp, OfficialStatus][] = [
   [
     /^(?:(?:ปฏิบัติ(?:งาน|ราชการ|หน้าที่)|รับราชการ|ทำงาน)(?:ปกติ|อยู่)?|ปกติ|ลา(?:คลอด(?:บุตร)?|ป่วย|กิจ|พักผ่อน|อุปสมบท|บวช))$/,
-    atWork,
+    atWorkStatus,
   ],
   [/^(?:ไป|มา)?ช่วยราชการ/, 'ช่วยราชการ'],
   [/^(?:ลา(?:ไป)?ศึกษา(?:ต่อ)?|ศึกษาต่อ|ลาเรียน)$/, 'ลาศึกษาต่อ'],
@@ -71,14 +71,14 @@ const informalStatusPatterns: readonly [RegExp, OfficialStatus][] = [
   // Plain ย้าย or ย้ายไป ('moved') is not matched, because the move may be within the province.
   [
     /^(?:(?:ให้)?โอน(?:\/?ย้าย)?(?:ออก|ไป[^\d๐-๙]*)?|ย้าย(?:ออก(?:นอกจังหวัด)?|(?:ไป)?(?:ต่างจังหวัด|จังหวัดอื่น)))(?:แล้ว)?$/,
-    servesElsewhere,
+    servingElsewhereStatus,
   ],
 ]
 
 /** Reads a status by its name or an everyday word; null for an unknown one. An empty text means at work. */
 export function readOfficialStatus(text: string): OfficialStatus | null {
   const word = cleanText(text).replace(/\s/g, '')
-  if (word === '') return atWork
+  if (word === '') return atWorkStatus
   return (
     officialStatuses.find((status) => status === word) ??
     informalStatusPatterns.find(([labels]) => labels.test(word))?.[1] ??

@@ -2,15 +2,15 @@ import {z} from 'zod'
 import {can, canSome, isDuplicateKeyError, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, orNotFound, type Problem} from '#lib'
 import {formatNationalId} from '#thai'
-import {requiredText, zodProblems} from '#web/fields'
+import {requiredText, zodErrorToFieldErrors} from '#web/fields'
 import {listOfficialFormConfirmations} from '../duplicate/namesake.ts'
 import {resolveSubmittedEducation} from '../entry/education.ts'
 import {validateAgainstAppliedOrders} from '../order/ordered-values.ts'
 import {createPositionResolver} from '../position/position-link.store.ts'
-import {keepsPost, staffCategoryNumberKey} from '../position/position-link.ts'
+import {keepsSamePosition, staffCategoryNumberKey} from '../position/position-link.ts'
 import {validatePositionAvailable} from '../position/post-to-fill.ts'
 import {moveProbationEvaluations} from '../probation/evaluation.store.ts'
-import {lockProvince, visibleUnit} from '../unit/unit.store.ts'
+import {findVisibleUnit, lockProvince} from '../unit/unit.store.ts'
 import type {ParsedOfficial} from '../workbook/reading.ts'
 import {
   datedChangeSchema,
@@ -23,11 +23,11 @@ import {
 import {insertOfficials, loadOfficialsByIdIndex} from './official-batch.store.ts'
 import {diffOfficialFields, loggedOfficialFields, toLoggedOfficialValue} from './official-correction.ts'
 import {
+  findVisibleOfficial,
   insertDatedRow,
   loadOfficialDatedRows,
   lockVisibleOfficial,
   updateOfficial,
-  visibleOfficial,
 } from './official-file.store.ts'
 import {
   buildNewOfficialRow,
@@ -35,13 +35,13 @@ import {
   encryptNationalId,
   nationalIdIndex,
   type OfficialRow,
-  readableNationalId,
   toPostingColumns,
+  tryDecryptNationalId,
 } from './official-row.ts'
-import {leftService, servesElsewhere, toStoredOfficialStatus} from './official-status.ts'
+import {leftService, servingElsewhereStatus, toStoredOfficialStatus} from './official-status.ts'
 import {loadOverseers} from './overseer.store.ts'
-import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
-import {pickCircumstances} from './rule-subject/rule-subject.ts'
+import {archiveProbationAndAbsence} from './rule-subject/rule-subject.past.store.ts'
+import {pickProbationAndAbsence} from './rule-subject/rule-subject.ts'
 
 /**
  * Requires an order number for a correction that appoints or removes an oversight officer, now or later. If the number
@@ -75,7 +75,7 @@ export async function createOfficial(tx: Tx, keys: Keys, body: OfficialFormBody)
     ...(await validateNationalIdUnique(tx, keys, values, null)),
   )
   // Skip the vacancy check for an official who has yet to move in, because the predecessor may still hold the position.
-  if (problems.length === 0 && values.status !== servesElsewhere)
+  if (problems.length === 0 && values.status !== servingElsewhereStatus)
     problems.push(
       ...(await validatePositionAvailable(tx, {
         named: values as ParsedOfficial,
@@ -88,7 +88,7 @@ export async function createOfficial(tx: Tx, keys: Keys, body: OfficialFormBody)
   const official = values as ParsedOfficial & typeof values
   const row = {
     ...buildNewOfficialRow(keys, newId(), official, tx.now),
-    ...pickCircumstances(values),
+    ...pickProbationAndAbsence(values),
     sex: values.sex ?? null,
   }
   row.retiresOn = values.retiresOn ?? deriveOfficialColumns(row).retiresOn
@@ -116,7 +116,7 @@ export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: Offi
   const seen = Number(body.version)
   if (Number.isInteger(seen) && seen !== row.version) throw conflict('official.form.changedMeanwhile')
   const planned = await prepareCorrection(tx, keys, row, body)
-  const problems = [...(head.success ? [] : zodProblems(head.error)), ...planned.problems]
+  const problems = [...(head.success ? [] : zodErrorToFieldErrors(head.error)), ...planned.problems]
   if (!head.success || problems.length > 0 || !planned.change) throw invalid(problems)
   await saveCorrection(tx, row, planned.change, head.data.reason)
 }
@@ -136,7 +136,7 @@ async function prepareCorrection(tx: Tx, keys: Keys, row: OfficialRow, body: Off
   problems.push(...(await validateNationalIdUnique(tx, keys, values, row)))
   const {education, problem} = await resolveSubmittedEducation(tx.db, row, values.education)
   if (problem) problems.push({field: 'education', message: problem})
-  if (!params.success) return {problems: [...problems, ...zodProblems(params.error)], change: null}
+  if (!params.success) return {problems: [...problems, ...zodErrorToFieldErrors(params.error)], change: null}
   const rows = await loadOfficialDatedRows(tx.db, row.id)
   const unread = new Set(problems.map(({field}) => field))
   const sent = {row, rows, values: {...values, education}, asked: groupDatedChangeInputs(params.data), today: tx.today}
@@ -188,7 +188,7 @@ async function saveCorrection(tx: Tx, row: OfficialRow, change: OfficialCorrecti
   const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: tx.now}
   if (!(await rejectDuplicateId(updateOfficial(tx.db, row, changed)))) throw conflict('official.form.changedMeanwhile')
   await moveProbationEvaluations(tx, row, changed)
-  await archiveCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
+  await archiveProbationAndAbsence(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
   tx.record({...buildOfficialEvent('corrected', changed), before, after, reason})
 }
 
@@ -201,7 +201,7 @@ async function resolvePositionId(
   const posting = steps.find(({kind}) => kind === 'posting')?.values
   if (!posting) return row.positionId
   const named = {...posting, positionId: row.positionId}
-  return keepsPost(row, posting) ? row.positionId : (await createPositionResolver(db, [named]))(named)
+  return keepsSamePosition(row, posting) ? row.positionId : (await createPositionResolver(db, [named]))(named)
 }
 
 /**
@@ -227,9 +227,9 @@ async function validatePositionVacant(
  * @throws Refusal `not-found` or `forbidden`; `conflict` if the encryption key is lost
  */
 export async function revealNationalId(tx: Tx, keys: Keys, id: string): Promise<string> {
-  const row = orNotFound(await visibleOfficial(tx.db, tx.ability, id))
+  const row = orNotFound(await findVisibleOfficial(tx.db, tx.ability, id))
   tx.require('reveal', 'Official', row)
-  const nationalId = readableNationalId(keys, row)
+  const nationalId = tryDecryptNationalId(keys, row)
   if (nationalId === null) throw conflict('official.reveal.unreadable')
   tx.record(buildOfficialEvent('revealed', row))
   return formatNationalId(nationalId)
@@ -248,12 +248,12 @@ export const buildOfficialEvent = (verb: string, {id, unitId}: Pick<OfficialRow,
  */
 export async function validateOfficialUnit(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored || unitId === '') return []
-  const unit = await visibleUnit(tx.db, tx.ability, unitId)
+  const unit = await findVisibleUnit(tx.db, tx.ability, unitId)
   if (!unit) return [{field: 'unitId', message: {key: 'form.choiceUnknown'}}]
   if (!can(tx.ability, 'create', 'Official', {unitId}))
     return [{field: 'unitId', message: {key: 'official.form.outOfReach', values: {unit: unit.name}}}]
   await lockProvince(tx.db, unit.provinceId)
-  const now = await visibleUnit(tx.db, tx.ability, unitId)
+  const now = await findVisibleUnit(tx.db, tx.ability, unitId)
   return now?.closedOn === null ? [] : [{field: 'unitId', message: {key: 'official.form.unitClosed'}}]
 }
 

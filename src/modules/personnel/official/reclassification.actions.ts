@@ -9,13 +9,18 @@ import {buildCurrentOfficialRow} from './forthcoming/index.ts'
 import {assertCanCorrectOfficial, buildOfficialEvent} from './official.actions.ts'
 import {isDepartureStatusRow} from './official-correction.ts'
 import {loadOfficialDatedRows, lockVisibleOfficial, reclassifyStatusRow, updateOfficial} from './official-file.store.ts'
-import {type OfficialStatus, resolveOfficialStatus, servesElsewhere, toStoredOfficialStatus} from './official-status.ts'
+import {
+  type OfficialStatus,
+  resolveOfficialStatus,
+  servingElsewhereStatus,
+  toStoredOfficialStatus,
+} from './official-status.ts'
 
 /**
  * Changes a departure between 'left service' and 'serving elsewhere', together with the order entries behind it.
  * @throws Refusal `not-found` or `forbidden`; `conflict` if the status is unchanged or its order cannot be reclassified
  */
-export async function reclassifyExit(
+export async function reclassifyOfficialDeparture(
   tx: Tx,
   officialId: string,
   rowId: string,
@@ -28,7 +33,7 @@ export async function reclassifyExit(
   )
   const exit = orNotFound(statuses.find((each) => each.id === rowId && isDepartureStatusRow(each)))
   if (resolveOfficialStatus(exit) === status) throw conflict('official.form.nothingChanged')
-  const actions = status === servesElsewhere ? asMove : asBreak
+  const actions = status === servingElsewhereStatus ? asMove : asBreak
   if ((await isWrittenByOrder(tx.db, exit)) && !(await reclassifyLine(tx, exit.id, actions, reason)))
     throw conflict('official.form.reclassification.byOrder')
   const back = statuses[statuses.indexOf(exit) - 1]

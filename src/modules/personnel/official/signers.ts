@@ -3,10 +3,10 @@ import type {Actor, Deps, Reader, Tx} from '#core'
 import {findOfficeHolderOn} from '#services/approvals'
 import {isSamePerson, noteSignature} from '#services/from-paper'
 import type {Day} from '#thai'
-import {officialNames} from './official-records.store.ts'
+import {loadOfficialNames} from './official-records.store.ts'
 
 export const listOfficialIdsAndNames = async (db: Reader, ids: string[]) =>
-  [...(await officialNames(db, ids))].map(([officialId, name]) => ({officialId, name}))
+  [...(await loadOfficialNames(db, ids))].map(([officialId, name]) => ({officialId, name}))
 
 /**
  * Whether a personnel file is the user's own. An account that is not linked to an official is matched by name, because

@@ -1,7 +1,7 @@
 // Approved study leave is stored only as leave. Lists and files derive the official's status from it.
 import {cached, type Reader} from '#core'
 import type {Day} from '#thai'
-import {atWork, onStudyLeave} from './official-status.ts'
+import {atWorkStatus, onStudyLeave} from './official-status.ts'
 
 /** Returns the ids of the officials whose approved study leave covers a day. */
 export const readStudyingOfficials = cached(async (db: Reader, day: Day): Promise<ReadonlySet<string>> => {
@@ -23,4 +23,4 @@ export const readStudyingOfficials = cached(async (db: Reader, day: Day): Promis
 export const withStudyLeave = <Row extends {id: string; status: string | null}>(
   row: Row,
   studying: ReadonlySet<string>,
-): Row => (row.status === atWork && studying.has(row.id) ? {...row, status: onStudyLeave} : row)
+): Row => (row.status === atWorkStatus && studying.has(row.id) ? {...row, status: onStudyLeave} : row)

@@ -1,9 +1,9 @@
 // The units that an order concerns. A delegate who is limited to agencies may sign only if they include all these units.
 import type {Reader} from '#core'
 import {parseGrantedAuthority} from './acting/acting.ts'
-import {listFolderOrders} from './folder.store.ts'
+import {listOrdersSharingApproval} from './folder.store.ts'
 import {listOrderLines, orderById} from './order.store.ts'
-import {crossesProvince, undoesAnotherOrder} from './order.ts'
+import {isCrossProvinceMove, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 import {loadPrintedValuesBeforeOrder} from './values-before.store.ts'
 
@@ -11,7 +11,7 @@ import {loadPrintedValuesBeforeOrder} from './values-before.store.ts'
  * Whether an entry needs province-wide authority: a move to or from another province goes beyond any agency, and a
  * delegate cannot delegate further.
  */
-const concernsProvince = ({action}: OrderLineTable): boolean => crossesProvince(action) || action === 'delegate'
+const concernsProvince = ({action}: OrderLineTable): boolean => isCrossProvinceMove(action) || action === 'delegate'
 
 async function unitsOfLines(db: Reader, order: OrderTable): Promise<string[]> {
   const lines = await listOrderLines(db, order.id)
@@ -33,6 +33,6 @@ export async function listOrderUnitIds(db: Reader, order: OrderTable): Promise<s
 /** Lists the units concerned by all orders that share this order's approval request. */
 export async function listOrderRequestUnitIds(db: Reader, id: string): Promise<string[]> {
   const order = await orderById(db, id)
-  const folder = order ? await listFolderOrders(db, order) : []
+  const folder = order ? await listOrdersSharingApproval(db, order) : []
   return (await Array.fromAsync(folder, (each) => listOrderUnitIds(db, each))).flat()
 }

@@ -15,12 +15,12 @@ const selectRoundOrders = (db: Reader) =>
  * Lists the personnel orders that are approved by this order's approval request. A salary round submits several orders
  * under one request; any other order is returned alone.
  */
-export async function listFolderOrders(db: Reader, order: OrderTable): Promise<OrderTable[]> {
+export async function listOrdersSharingApproval(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   return order.folderId === order.id ? selectRoundOrders(db).where('folderId', '=', order.id).execute() : [order]
 }
 
-export const listFolderOrderLines = async (db: Reader, order: OrderTable) =>
-  (await Promise.all((await listFolderOrders(db, order)).map(({id}) => listOrderLines(db, id)))).flat()
+export const listOrderLinesSharingApproval = async (db: Reader, order: OrderTable) =>
+  (await Promise.all((await listOrdersSharingApproval(db, order)).map(({id}) => listOrderLines(db, id)))).flat()
 
 /**
  * Lists this order and the orders that are submitted or issued together with it: the drafts of its salary round, all

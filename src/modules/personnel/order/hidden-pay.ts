@@ -2,9 +2,9 @@
 
 import {type Ability, can, type Reader, translator} from '#core'
 import type {ApprovalKind, DocumentBlock} from '#services/approvals'
-import {createAmountWithholder, linesOfBlock, redactPassages} from '#services/documents'
+import {blockToPlainLines, createRestrictedAmountMarker, redactPassages} from '#services/documents'
 import {toMandateKind} from './acting/acting.ts'
-import {payLabels} from './increase/increase.proposal.ts'
+import {payRestrictedMemoHeadings} from './increase/increase.proposal.ts'
 import {listOrderLines, officialsByIds, orderById} from './order.store.ts'
 import {listOrderOfficialIds, listOrderPayAmounts} from './pay-amounts.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
@@ -29,7 +29,7 @@ async function seesPay(db: Reader, ability: Ability, order: OrderTable, official
 
 /** Returns a function that removes the old and new pay of an order's people from a text. */
 async function payRemover(db: Reader, order: OrderTable | undefined): Promise<(text: string) => string> {
-  const withhold = createAmountWithholder(order ? await listOrderPayAmounts(db, order) : [])
+  const withhold = createRestrictedAmountMarker(order ? await listOrderPayAmounts(db, order) : [])
   return (text) => redactPassages(withhold(text), () => false)
 }
 
@@ -61,13 +61,13 @@ const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,
  * Redacts pay from an order's approval memorandum for users who may not see it. Works on the frozen text, because the
  * entries of a returned order may have changed since.
  */
-export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
+export const redactPayInOrderMemo: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
   const order = await orderById(db, id)
   const people = [...Object.keys(names), ...(order ? await listOrderOfficialIds(db, order) : [])]
   if (order && (await seesPay(db, ability, order, people))) return null
   const {opening, blocks, closing, attached} = document
   const withoutPay = await payRemover(db, order)
-  const texts = [opening, ...[...blocks, ...(attached ?? [])].flatMap(linesOfBlock), closing]
+  const texts = [opening, ...[...blocks, ...(attached ?? [])].flatMap(blockToPlainLines), closing]
   const rows = blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
   const listsPay = order?.salaryRoundId || rows.length > 1 || rows.flat().some(({text}) => text.match(amounts))
   if (!listsPay && texts.every((text) => withoutPay(text) === text)) return null
@@ -77,7 +77,8 @@ export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, 
     isLast && order?.salaryRoundId ? hidden : text.replace(amounts, hidden)
   const prose = (text: string) => withoutPay(text.replace(amountsInProse, hidden))
   const redact = (block: DocumentBlock): DocumentBlock => {
-    if (block.kind === 'labelled' && payLabels.some((label) => label === block.label)) return {...block, text: hidden}
+    if (block.kind === 'labelled' && payRestrictedMemoHeadings.some((label) => label === block.label))
+      return {...block, text: hidden}
     if (block.kind === 'text' && names.warnings?.includes(block.text)) return {...block, text: hidden}
     if (block.kind === 'text' || block.kind === 'heading') return {...block, text: prose(block.text)}
     if (block.kind !== 'table') return block

@@ -6,20 +6,20 @@ import {formatOfficePosition, loadApprovalKinds, loadOfficeNames} from '#service
 import {bahtText, formatBaht} from '#thai'
 import {formatPositionName} from '../official/official.ts'
 import type {PostingColumns} from '../tables.ts'
-import {unitLetterheads} from '../unit/unit-directory.ts'
+import {loadUnitLetterheads} from '../unit/unit-directory.ts'
 import {type GrantedAuthority, parseGrantedAuthority} from './acting/acting.ts'
-import {orderMatter} from './order.ts'
+import {orderApprovalKindName} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 import {planDepartmentTransfers} from './transfer/transfer.store.ts'
 import type {DepartmentAffiliation} from './transfer/transfer.ts'
 import {loadValuesBeforeOrder} from './values-before.store.ts'
-import {readFrozenEve} from './values-before.ts'
+import {parseValuesBeforeOrder} from './values-before.ts'
 
 /**
  * The extra wording printed for one line of a personnel order. `office` is the position whose authority the official
  * receives. `conditions` states the limits of that authority or, for a transfer, the new department and paying office.
  */
-export type LineTerms = {office: string; conditions: string}
+export type OrderLineTerms = {office: string; conditions: string}
 
 const t = translator('th')
 
@@ -44,10 +44,10 @@ export async function describeAuthorityLimits(
   const unitId = line.toUnitId ?? order.unitId
   const isWholeOffice = power.agencies.length === 0 && (unitId === order.unitId || office === 'unit-head')
   const agencies = power.agencies.length > 0 ? power.agencies : [unitId]
-  const units = await unitLetterheads(db, agencies)
+  const units = await loadUnitLetterheads(db, agencies)
   const kinds = await loadApprovalKinds(deps.modules)
   const labels = matters.map((matter) =>
-    matter === orderMatter ? t('order.title') : t(kinds.get(matter)?.label ?? matter),
+    matter === orderApprovalKindName ? t('order.title') : t(kinds.get(matter)?.label ?? matter),
   )
   return phrases(
     matters.length > 0 ? `เฉพาะเรื่อง${joinThaiList(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',
@@ -70,7 +70,7 @@ async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: Order
   return {office, conditions: phrases(limits, !isNamed && `โดยลงนามในตำแหน่ง${power.position}`)}
 }
 
-function belongingTerms(line: OrderLineTable, to: DepartmentAffiliation | undefined): LineTerms {
+function belongingTerms(line: OrderLineTable, to: DepartmentAffiliation | undefined): OrderLineTerms {
   const department = line.toDepartment ?? to?.department
   const keeper = line.toRegisterKeeper ?? to?.registerKeeper
   const payer = line.toPayer ?? to?.payer
@@ -85,9 +85,14 @@ function belongingTerms(line: OrderLineTable, to: DepartmentAffiliation | undefi
  * Builds the extra wording for each line of a personnel order, such as the limits of a delegation, from current
  * records. The result is keyed by line ID.
  */
-export async function currentLineTerms(deps: Deps, db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
+export async function buildCurrentOrderLineTerms(
+  deps: Deps,
+  db: Reader,
+  order: OrderTable,
+  lines: readonly OrderLineTable[],
+) {
   const transfers = await planDepartmentTransfers(db, order, lines)
-  const terms = new Map<string, LineTerms>()
+  const terms = new Map<string, OrderLineTerms>()
   for (const line of lines) {
     const power = parseGrantedAuthority(line)
     terms.set(
@@ -102,10 +107,14 @@ export async function currentLineTerms(deps: Deps, db: Reader, order: OrderTable
  * Serialises the columns from which an order line's extra wording is built. The wording saved at submission is used
  * only while these columns are unchanged.
  */
-export const serializeLineTermsSource = ({details, toDepartment, toRegisterKeeper, toPayer}: OrderLineTable): string =>
-  JSON.stringify([details, toDepartment, toRegisterKeeper, toPayer])
+export const serializeOrderLineTermsSource = ({
+  details,
+  toDepartment,
+  toRegisterKeeper,
+  toPayer,
+}: OrderLineTable): string => JSON.stringify([details, toDepartment, toRegisterKeeper, toPayer])
 
-export function frozenLineTerms(line: OrderLineTable): LineTerms {
-  const {terms} = readFrozenEve(line.eve ?? '{}')
-  return terms?.source === serializeLineTermsSource(line) ? terms : belongingTerms(line, undefined)
+export function readSubmittedOrderLineTerms(line: OrderLineTable): OrderLineTerms {
+  const {terms} = parseValuesBeforeOrder(line.eve ?? '{}')
+  return terms?.source === serializeOrderLineTermsSource(line) ? terms : belongingTerms(line, undefined)
 }

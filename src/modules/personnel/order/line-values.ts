@@ -1,12 +1,12 @@
 import type {Day} from '#thai'
 import type {OfficialValues} from '../official/official-row.ts'
-import {datedKindsByAction, statusAfterOrderAction} from './order.ts'
+import {historiesChangedByOrderAction, statusAfterOrderAction} from './order.ts'
 import type {OrderLineTable} from './tables.ts'
 
 /** Returns the official's values that an order entry sets explicitly, omitting the fields that it leaves unchanged. */
-export function pickValuesSetByLine(line: OrderLineTable, on: Day): Partial<OfficialValues> {
+export function pickValuesSetByOrderLine(line: OrderLineTable, on: Day): Partial<OfficialValues> {
   const {action, toUnitId, toSalary} = line
-  const isPosting = datedKindsByAction[action].includes('posting')
+  const isPosting = historiesChangedByOrderAction[action].includes('posting')
   // A seconded official works in another unit but keeps their position.
   const keepsPost = !isPosting || action === 'second'
   const input = {

@@ -6,7 +6,7 @@ import {type Ctx, formGroup, idParam, type Routes} from '#web'
 import {canDraftOrders} from './order.actions.ts'
 import {orders} from './order.store.ts'
 import {orderPath, ordersPath} from './order.ts'
-import {provincialOrderAuthority} from './signer.actions.ts'
+import {buildProvincialOrderSigningPolicy} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
 export const orderCrumbs = (t: Translate, order?: OrderTable) => [
@@ -56,6 +56,10 @@ export const orderForms = (router: Routes, deps: Deps) =>
  */
 export async function loadOrderSignerSuggestions(deps: Deps, unitId: string, {state}: Ctx) {
   const typing = {...deps, actor: state.caller.actor}
-  const {suggestions = []} = await signerWidget(typing, provincialOrderAuthority(typing, unitId), state.body.orderedOn)
+  const {suggestions = []} = await signerWidget(
+    typing,
+    buildProvincialOrderSigningPolicy(typing, unitId),
+    state.body.orderedOn,
+  )
   return {signedByName: {suggestions, help: 'order.signerHelp'}}
 }

@@ -1,5 +1,5 @@
 import {field, type VersionedInput} from '#web'
-import {optionalNumberText} from '#web/fields'
+import {optionalIdentifierNumber} from '#web/fields'
 
 export const orderSignatureFields = {
   orderedOn: field.actDay({label: 'order.orderedOn'}),
@@ -13,7 +13,7 @@ export const orderIssueFields = {
   manner: field.radios(orderNumberingMethods, 'order.issue', {label: 'order.issue.manner'}),
   number: field.custom(
     {kind: 'number', label: 'order.issue.number', help: 'order.issue.numberHelp', optional: true},
-    optionalNumberText(6),
+    optionalIdentifierNumber(6),
   ),
   reason: field.textarea(1000, {label: 'order.issue.reason', optional: true}),
   ...orderSignatureFields,

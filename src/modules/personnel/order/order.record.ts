@@ -1,8 +1,8 @@
 import {canSome, type DefineAbilities, type RecordKind, type Role} from '#core'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import {orderShowsRestrictedPay} from './hidden-pay.ts'
 import {draftableOrderIds, orders} from './order.store.ts'
-import {orderLinePath, orderMatter, orderPath} from './order.ts'
+import {orderApprovalKindName, orderLinePath, orderPath} from './order.ts'
 import {readableOrderLineIds} from './rule-subject/rule-subject.store.ts'
 
 /** Proposed or approved, but not issued yet. */
@@ -19,7 +19,10 @@ export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) 
   if (has(...hrRoles)) {
     allow(['read', 'draft'], 'Order', {unitId: {$in: provinces(...hrRoles)}})
     allow(['read', 'correct'], 'OrderLine', {unitId: {$in: provinces(...hrRoles)}})
-    allow(proposerActions, 'Decision', {matter: orderMatter, unitId: {$in: provinces(...hrRoles)}})
+    allow(approvalSubmitterPermissions, 'Decision', {
+      matter: orderApprovalKindName,
+      unitId: {$in: provinces(...hrRoles)},
+    })
   }
   if (has('governor')) {
     const own = {unitId: {$in: provinces('governor')}}

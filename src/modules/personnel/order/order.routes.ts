@@ -2,22 +2,28 @@ import {type Deps, recordReadAccess, type Translate} from '#core'
 import {type Message, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {buildProposalForm, requestDocumentName} from '#services/approvals'
-import {draftCallout, type OriginalInput, originalFields, showIssuedDocument, wordingPath} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  type OriginalInput,
+  originalFields,
+  showIssuedDocument,
+  wordingPath,
+} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {
+  buildNumberGapWarnings,
   formatDocumentNumber,
   nextOrderNumber,
-  numberGapQuestions,
-  orderRegister,
+  orderRegisterCode,
   registerYear,
 } from '#services/registers'
 import {type Ctx, field, parseQueryParams, type Routes, type ShownForm, translatorFor} from '#web'
 import {listOrdersInBatch} from './folder.store.ts'
-import {isSalaryAmendment, salaryRounds} from './increase/increase.ts'
+import {isSalaryAmendment, loadSalaryRoundHooks} from './increase/increase.ts'
 import {attachOrderScan, putRecordedOrderInForce} from './order.actions.ts'
 import {type OrderIssueInput, orderIssueFields, orderNumberingMethods} from './order.fields.ts'
-import {approvalDay, approvingSignature, orders} from './order.store.ts'
-import {isDisciplinaryOrderKind, orderMatter, orderPath} from './order.ts'
+import {findRequestApprovalDate, loadApproverSignature, orders} from './order.store.ts'
+import {isDisciplinaryOrderKind, orderApprovalKindName, orderPath} from './order.ts'
 import {orderForms, requireVisibleOrder} from './order-forms.ts'
 import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.ts'
 import {loadOrderPayVisibility, orderDocumentTemplate, revealOrderNationalIds} from './paper/paper.page.ts'
@@ -25,9 +31,9 @@ import {orderApproval} from './paper/paper.proposal.ts'
 import {issueOrder, proposeOrder, refreshOutdatedOrder} from './proposal.actions.ts'
 import {signerChangesRoutes} from './signer-changes/signer-changes.routes.ts'
 import {
+  buildSignerChangesPrompt,
   findRequestBeforeSignerChanges,
-  signerChangesObstacle,
-  signerChangesOffer,
+  findSignerChangesBlocker,
 } from './signer-changes/signer-changes.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -89,10 +95,10 @@ export function orderRoutes(router: Routes, deps: Deps): void {
       together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
       asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
     },
-    page: async (order, t) => ({callout: await signerChangesOffer(deps.db, order, t)}),
+    page: async (order, t) => ({callout: await buildSignerChangesPrompt(deps.db, order, t)}),
     questions: (order, input) => issueQuestions(deps, order, input),
     async widgets(order, t, _, {refused, values}) {
-      const year = registerYear((await approvalDay(deps.db, order.decisionId)) ?? deps.clock.today())
+      const year = registerYear((await findRequestApprovalDate(deps.db, order.decisionId)) ?? deps.clock.today())
       const next = formatDocumentNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
       const otherChanges = {label: 'order.signerChanges.other', help: 'order.signerChanges.otherHelp'}
       return {
@@ -104,11 +110,11 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     },
     // usually the order is signed by whoever approved it, on that day
     async values({decisionId}) {
-      const [name = '', ...post] = decisionId === null ? [] : await approvingSignature(deps.db, decisionId)
+      const [name = '', ...post] = decisionId === null ? [] : await loadApproverSignature(deps.db, decisionId)
       const signedByName = name.replace(/^\((.*)\)$/, '$1')
       return {
         manner: 'next',
-        orderedOn: (await approvalDay(deps.db, decisionId)) ?? deps.clock.today(),
+        orderedOn: (await findRequestApprovalDate(deps.db, decisionId)) ?? deps.clock.today(),
         signedByName,
         signedByPost: post.join(' '),
       }
@@ -129,8 +135,8 @@ export function orderRoutes(router: Routes, deps: Deps): void {
 
 function wordingLinks({id, origin, state}: OrderTable, t: Translate) {
   if (origin !== 'own' || state !== 'draft') return null
-  const callout = draftCallout(t, orderDocumentTemplate.name, id, `${orderPath(id)}/print`)
-  const memo = {text: t('order.propose.rewordMemo'), href: wordingPath(requestDocumentName(orderMatter), id)}
+  const callout = buildDraftLinksNotice(t, orderDocumentTemplate.name, id, `${orderPath(id)}/print`)
+  const memo = {text: t('order.propose.rewordMemo'), href: wordingPath(requestDocumentName(orderApprovalKindName), id)}
   return {...callout, items: [...callout.items, memo]}
 }
 
@@ -140,16 +146,16 @@ async function issueQuestions(
   {manner, number, orderedOn, signerChanges}: Omit<OrderIssueInput, 'version'> & OriginalInput,
 ): Promise<Message[]> {
   const {salaryRoundId, unitId} = order
-  const register = {provinceId: unitId, code: orderRegister}
+  const register = {provinceId: unitId, code: orderRegisterCode}
   return [
     ...(salaryRoundId && !isSalaryAmendment(order)
-      ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId)
+      ? await (await loadSalaryRoundHooks(deps)).questions(deps.db, salaryRoundId)
       : []),
-    ...(manner === 'external' ? await numberGapQuestions(deps.db, register, Number(number), orderedOn) : []),
+    ...(manner === 'external' ? await buildNumberGapWarnings(deps.db, register, Number(number), orderedOn) : []),
     ...(signerChanges
       ? [
           {key: 'order.issue.appliedAsRecorded'},
-          {key: (await signerChangesObstacle(deps.db, order)) ?? 'order.issue.correctFirst'},
+          {key: (await findSignerChangesBlocker(deps.db, order)) ?? 'order.issue.correctFirst'},
         ]
       : []),
     ...(manner === 'next' && number !== null ? [{key: 'order.issue.numberIgnored', values: {number}}] : []),

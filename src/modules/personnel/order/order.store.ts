@@ -13,7 +13,7 @@ import {
 } from '#core'
 import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
-import {type DatedKind, datedTables} from '../official/official-file.store.ts'
+import {type DatedKind, officialHistoryTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {disciplineKinds, formatOrderNumber, type OrderAction, orderPath, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
@@ -91,7 +91,7 @@ export const draftableOrderIds = (db: Reader, ability: Ability) =>
 
 export const orderById = (db: Reader, id: string) => rowById(db, 'personnelOrder', id)
 
-export const approvingStep = (db: Reader, decisionId: string) =>
+export const findApprovingStep = (db: Reader, decisionId: string) =>
   db
     .selectFrom('decisionStep')
     .select(['signature', 'signedOn', 'onPaper'])
@@ -105,12 +105,12 @@ export const approvingStep = (db: Reader, decisionId: string) =>
  * Loads the signature block of the person who approved a request, starting with the name in brackets. Empty if no one
  * has approved it.
  */
-export const approvingSignature = async (db: Reader, decisionId: string): Promise<string[]> =>
-  readSignatureLines((await approvingStep(db, decisionId))?.signature ?? '[]')
+export const loadApproverSignature = async (db: Reader, decisionId: string): Promise<string[]> =>
+  readSignatureLines((await findApprovingStep(db, decisionId))?.signature ?? '[]')
 
 /** The day on which a paper was approved; null if nobody approved it. */
-export const approvalDay = async (db: Reader, decisionId: string | null): Promise<Day | null> =>
-  (decisionId === null ? undefined : await approvingStep(db, decisionId))?.signedOn ?? null
+export const findRequestApprovalDate = async (db: Reader, decisionId: string | null): Promise<Day | null> =>
+  (decisionId === null ? undefined : await findApprovingStep(db, decisionId))?.signedOn ?? null
 
 /** The orders that another order may correct or cancel, newest first. */
 export const listCorrectableOrders = (db: Reader, ability: Ability, limit: number): Promise<OrderTable[]> =>
@@ -125,7 +125,10 @@ export const listCorrectableOrders = (db: Reader, ability: Ability, limit: numbe
     .execute()
 
 /** The province for which somebody with this ability makes orders; null if there is none. */
-export async function orderProvince(db: Reader, ability: Ability): Promise<{id: string; name: string} | null> {
+export async function findProvinceForDraftingOrders(
+  db: Reader,
+  ability: Ability,
+): Promise<{id: string; name: string} | null> {
   const provinces = db
     .selectFrom('unit')
     .select(['id as unitId', 'name'])
@@ -141,7 +144,7 @@ export async function orderProvince(db: Reader, ability: Ability): Promise<{id: 
 }
 
 /** Issued orders whose day has come, earliest first. */
-export const dueOrders = (db: Reader, today: Day): Promise<OrderTable[]> =>
+export const listOrdersDueToApply = (db: Reader, today: Day): Promise<OrderTable[]> =>
   db
     .selectFrom('personnelOrder')
     .selectAll()
@@ -165,7 +168,7 @@ export async function loadLatestStartDates(db: Reader, ids: string[], kinds: rea
   for (const kind of kinds)
     await inBatches(ids, async (batch) => {
       const rows = await db
-        .selectFrom(datedTables[kind])
+        .selectFrom(officialHistoryTables[kind])
         .select(({fn}) => ['officialId', fn.max('validFrom').as('last')])
         .where('officialId', 'in', batch)
         .where('supersededAt', 'is', null)

@@ -5,15 +5,15 @@ import {formatDocumentNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {DatedKind} from '../official/official-file.store.ts'
 import {
-  atWork,
+  atWorkStatus,
   isDepartedStatus,
   leftService,
   type OfficialStatus,
-  servesElsewhere,
-  suspended,
+  servingElsewhereStatus,
+  suspendedStatus,
 } from '../official/official-status.ts'
 
-export const orderMatter = 'personnel-order'
+export const orderApprovalKindName = 'personnel-order'
 
 /** The kind of the job that applies orders whose day has come. */
 export const applyOrdersJob = 'personnel.apply-orders'
@@ -85,7 +85,7 @@ export const resignationOrderActions: readonly OrderAction[] = ['resign']
  * For each action of a personnel order, the histories in the personnel file (posting, salary or status) to which it
  * adds a row.
  */
-export const datedKindsByAction: Readonly<Record<OrderAction, readonly DatedKind[]>> = {
+export const historiesChangedByOrderAction: Readonly<Record<OrderAction, readonly DatedKind[]>> = {
   instate: ['posting', 'status', 'salary'],
   relocate: ['posting', 'salary'],
   transfer: ['posting', 'salary'],
@@ -118,42 +118,42 @@ export const datedKindsByAction: Readonly<Record<OrderAction, readonly DatedKind
  * unchanged.
  */
 export const statusAfterOrderAction: Partial<Record<OrderAction, OfficialStatus>> = {
-  instate: atWork,
-  'move-out': servesElsewhere,
-  'move-in': atWork,
+  instate: atWorkStatus,
+  'move-out': servingElsewhereStatus,
+  'move-in': atWorkStatus,
   second: 'ช่วยราชการ',
   'probation-failed': leftService,
   resign: leftService,
   retire: leftService,
   'end-contract': leftService,
-  suspend: suspended,
+  suspend: suspendedStatus,
   'remove-pending': leftService,
   'put-out': leftService,
-  'bring-back': atWork,
-  reinstate: atWork,
+  'bring-back': atWorkStatus,
+  reinstate: atWorkStatus,
 }
 
 /**
  * Lists the histories in the personnel file (posting, salary or status) to which a line of an order adds a row. Salary
  * is included only if the line sets a new salary.
  */
-export const listDatedKindsWritten = ({
+export const listHistoriesChangedByOrderLine = ({
   action,
   toSalary,
 }: {
   action: OrderAction
   toSalary: number | null
-}): DatedKind[] => datedKindsByAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
+}): DatedKind[] => historiesChangedByOrderAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
 
 /** Whether this action ends an official's service here. */
 export const isDepartureAction = (action: OrderAction): boolean => isDepartedStatus(statusAfterOrderAction[action])
 
 /** Whether an action moves an official to or from an office outside the province. */
-export const crossesProvince = (action: string | null): boolean => action === 'move-out' || action === 'move-in'
+export const isCrossProvinceMove = (action: string | null): boolean => action === 'move-out' || action === 'move-in'
 
 /** Whether an entry makes the official vacate their current position. A seconded official keeps it. */
 export const vacatesPosition = ({action}: {action: OrderAction}): boolean =>
-  isDepartureAction(action) || (action !== 'second' && datedKindsByAction[action].includes('posting'))
+  isDepartureAction(action) || (action !== 'second' && historiesChangedByOrderAction[action].includes('posting'))
 
 /**
  * Returns the date on which a seconded official's previous posting and status apply again, or null if the change has no
@@ -202,4 +202,4 @@ export const formatOrderNumber = (order: {number: string | null; numberYear: num
   order.number === null ? null : formatDocumentNumber({number: order.number, year: order.numberYear ?? 0})
 
 /** The problems of one entry that prevent its order from being issued or applied. */
-export type LineProblem = {lineId: string; place: number; officialId: string; problems: Message[]}
+export type OrderLineProblems = {lineId: string; place: number; officialId: string; problems: Message[]}

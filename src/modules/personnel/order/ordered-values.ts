@@ -5,8 +5,8 @@ import type {OfficialCorrectionPlan} from '../official/change/index.ts'
 import {fieldsByDatedKind} from '../official/official-correction.ts'
 import type {DatedRows} from '../official/official-file.store.ts'
 import {type OfficialRow, type OfficialValues, readOfficialField} from '../official/official-row.ts'
-import {pickValuesSetByLine} from './line-values.ts'
-import {type AppliedLine, listAppliedOrderLines} from './list/list.store.ts'
+import {pickValuesSetByOrderLine} from './line-values.ts'
+import {type AppliedOrderLine, listAppliedOrderLines} from './list/list.store.ts'
 import {formatOrderNumber} from './order.ts'
 
 type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown}
@@ -18,10 +18,10 @@ type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown
  */
 export function findOrderThatSetValue(
   {field, before, after}: ValueChange,
-  lines: readonly AppliedLine[],
-): AppliedLine | null {
+  lines: readonly AppliedOrderLine[],
+): AppliedOrderLine | null {
   for (const line of lines) {
-    const input = pickValuesSetByLine(line, line.effectiveOn)[field]
+    const input = pickValuesSetByOrderLine(line, line.effectiveOn)[field]
     if (input === undefined) continue
     if (input === before) return line
     if (line.action !== 'second') return null

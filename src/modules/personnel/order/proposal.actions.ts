@@ -10,22 +10,29 @@ import {
   decisionPath,
   listRecordDecisions,
   listRequestDifferences,
-  recordSignedDifferences,
+  recordDifferencesFromSignedDocument,
   replaceOutdatedRequest,
   submitForApproval,
 } from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
-import {issueRegisterNumber, orderRegister} from '#services/registers'
+import {issueRegisterNumber, orderRegisterCode} from '#services/registers'
 import {isSameName} from '#thai'
-import {decidedByDelegate} from './acting/acting.actions.ts'
+import {isApprovedByDelegate} from './acting/acting.actions.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
-import {listFolderOrders, listOrdersInBatch} from './folder.store.ts'
-import {isSalaryAmendment, parseIncreaseTerms, salaryRounds} from './increase/increase.ts'
-import {currentLineTerms, serializeLineTermsSource} from './line-terms.ts'
+import {listOrdersInBatch, listOrdersSharingApproval} from './folder.store.ts'
+import {isSalaryAmendment, loadSalaryRoundHooks, parseIncreaseTerms} from './increase/increase.ts'
+import {buildCurrentOrderLineTerms, serializeOrderLineTermsSource} from './line-terms.ts'
 import {assertOrderIssuable, attachOrderScan, lockDraftOrder, putOrderInForce} from './order.actions.ts'
 import type {OrderIssueInput} from './order.fields.ts'
-import {approvalDay, approvingSignature, approvingStep, listOrderLines, orderById, orders} from './order.store.ts'
-import {grantsMandate, orderMatter, orderPath, undoesAnotherOrder} from './order.ts'
+import {
+  findApprovingStep,
+  findRequestApprovalDate,
+  listOrderLines,
+  loadApproverSignature,
+  orderById,
+  orders,
+} from './order.store.ts'
+import {grantsMandate, orderApprovalKindName, orderPath, undoesAnotherOrder} from './order.ts'
 import {orderDocumentTemplate} from './paper/paper.page.ts'
 import {assertNotSelfApproved, recordOrderSignature} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
@@ -53,7 +60,7 @@ async function proposeFolder(
   {route, note, proposedOn}: ApprovalRouting,
 ): Promise<string> {
   const [subjectId = ''] = ids
-  for (const former of await listFolderOrders(tx.db, await lockDraftOrder(tx, subjectId)))
+  for (const former of await listOrdersSharingApproval(tx.db, await lockDraftOrder(tx, subjectId)))
     if (!ids.includes(former.id)) await orders.update(tx, former, {folderId: null})
   const drafts: OrderTable[] = []
   for (const id of new Set(ids)) {
@@ -61,17 +68,23 @@ async function proposeFolder(
     await assertOrderIssuable(tx, order)
     if (order.salaryRoundId === null) {
       const lines = await listOrderLines(tx.db, id)
-      const terms = await currentLineTerms(deps, tx.db, order, lines)
+      const terms = await buildCurrentOrderLineTerms(deps, tx.db, order, lines)
       await freezeValuesBeforeOrder(tx.db, lines, order, (line) => ({
         ...terms.get(line.id),
-        source: serializeLineTermsSource(line),
+        source: serializeOrderLineTermsSource(line),
       }))
     }
     const warned = await withRoundWarnings(tx, deps, order)
     await orders.update(tx, order, {...warned, state: 'proposed', folderId: order.terms ? subjectId : null})
     drafts.push(order)
   }
-  const decisionId = await submitForApproval(tx, deps, {matter: orderMatter, subjectId, route, note, proposedOn})
+  const decisionId = await submitForApproval(tx, deps, {
+    matter: orderApprovalKindName,
+    subjectId,
+    route,
+    note,
+    proposedOn,
+  })
   for (const order of drafts) orders.tell(tx, order, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -79,14 +92,14 @@ async function proposeFolder(
 /** Freezes the warnings of a salary round with its order, so that the memorandum prints them. */
 async function withRoundWarnings({db}: Tx, deps: Deps, order: OrderTable): Promise<{terms?: string}> {
   if (!order.terms || !order.salaryRoundId || isSalaryAmendment(order)) return {}
-  const messages = await (await salaryRounds(deps)).questions(db, order.salaryRoundId)
+  const messages = await (await loadSalaryRoundHooks(deps)).questions(db, order.salaryRoundId)
   const warnings = messages.map(({key, values}) => translator('th')(key, values)).join(' ')
   return {terms: JSON.stringify({...parseIncreaseTerms(order), warnings})}
 }
 
 async function lockFolder(tx: Tx, id: string): Promise<OrderTable[]> {
   const locked: OrderTable[] = []
-  for (const each of await listFolderOrders(tx.db, await orders.locked(tx, id, null)))
+  for (const each of await listOrdersSharingApproval(tx.db, await orders.locked(tx, id, null)))
     locked.push(await orders.locked(tx, each.id, null))
   return locked
 }
@@ -96,7 +109,7 @@ export async function recordOrderDecision(tx: Tx, id: string, ended: ApprovalRes
   const state = ended.state === 'approved' || ended.state === 'rejected' ? ended.state : 'draft'
   for (const order of await lockFolder(tx, id)) {
     if (order.state !== 'proposed') throw notFound()
-    if (order.kind === 'delegate' && state === 'approved' && (await decidedByDelegate(tx.db, ended.decisionId)))
+    if (order.kind === 'delegate' && state === 'approved' && (await isApprovedByDelegate(tx.db, ended.decisionId)))
       throw conflict('order.problem.delegateOfDelegate')
     if (state === 'approved' && order.id === id) await assertNotSelfApproved(tx, order, ended.decisionId)
     await orders.change(tx, order, {state, decisionId: ended.decisionId}, ended.state, {after: {day: ended.on}})
@@ -134,7 +147,11 @@ export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: strin
   const order = await orderById(db, id)
   if (!order) return []
   if (order.salaryRoundId !== null)
-    return (await salaryRounds(deps)).outdated(deps, db, (await listFolderOrders(db, order)).filter(isWaiting))
+    return (await loadSalaryRoundHooks(deps)).outdated(
+      deps,
+      db,
+      (await listOrdersSharingApproval(db, order)).filter(isWaiting),
+    )
   const t = translator('th')
   return (await validateOrderBeforeIssue(db, order)).flatMap(({place, problems}) =>
     problems.map(({key, values}) => ({key: 'order.atLine', values: {place, name: '', problem: t(key, values)}})),
@@ -144,9 +161,9 @@ export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: strin
 /**
  * Lists the differences from current records that block the next step of an order, or of the orders processed with it.
  */
-export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
+export async function listOrderMismatchesWithRecords(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
   if (order.state === 'draft' && order.salaryRoundId !== null)
-    return (await salaryRounds(deps)).outdated(deps, db, await listOrdersInBatch(db, order))
+    return (await loadSalaryRoundHooks(deps)).outdated(deps, db, await listOrdersInBatch(db, order))
   const request = await findPendingOrderRequest(db, order)
   return request ? listRequestDifferences(deps, db, request) : []
 }
@@ -156,11 +173,11 @@ export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable
  * since. Orders that grant acting or delegated authority, or that undo another order, are excluded: they must be
  * validated again, because issuing them changes who may sign.
  */
-export const isIssuedAsSigned = async (db: Reader, {state, kind, decisionId}: OrderTable): Promise<boolean> =>
+export const mustIssueOrderAsSigned = async (db: Reader, {state, kind, decisionId}: OrderTable): Promise<boolean> =>
   state === 'approved' &&
   !grantsMandate(kind) &&
   !undoesAnotherOrder(kind) &&
-  (await approvingStep(db, decisionId ?? ''))?.onPaper === 1
+  (await findApprovingStep(db, decisionId ?? ''))?.onPaper === 1
 
 /**
  * Updates an outdated order to match the current records.
@@ -169,11 +186,16 @@ export const isIssuedAsSigned = async (db: Reader, {state, kind, decisionId}: Or
  */
 export async function refreshOutdatedOrder(tx: Tx, deps: Deps, id: string): Promise<string> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
-  if (await isIssuedAsSigned(tx.db, order)) throw conflict('decision.difference.signed.text')
+  if (await mustIssueOrderAsSigned(tx.db, order)) throw conflict('decision.difference.signed.text')
   const request = await findPendingOrderRequest(tx.db, order)
   if (request) return replaceOutdatedRequest(tx, deps, request.id, order.state === 'proposed' ? 'open' : 'approved')
-  if ((await orderDifferences(deps, tx.db, order)).length === 0) throw conflict('decision.problem.upToDate')
-  const {orderIds, href} = await (await salaryRounds(deps)).redraft(tx, deps, await listOrdersInBatch(tx.db, order))
+  if ((await listOrderMismatchesWithRecords(deps, tx.db, order)).length === 0)
+    throw conflict('decision.problem.upToDate')
+  const {orderIds, href} = await (await loadSalaryRoundHooks(deps)).redraft(
+    tx,
+    deps,
+    await listOrdersInBatch(tx.db, order),
+  )
   return href ?? orderPath(orderIds.includes(id) ? id : (orderIds.at(-1) ?? id))
 }
 
@@ -190,7 +212,7 @@ export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: Appro
   const [first] = drafts
   if (!first) throw conflict('order.problem.pastReopening')
   const {orderIds, href} = first.salaryRoundId
-    ? await (await salaryRounds(deps)).redraft(tx, deps, drafts)
+    ? await (await loadSalaryRoundHooks(deps)).redraft(tx, deps, drafts)
     : {orderIds: [id], href: (await validateOrderBeforeIssue(tx.db, first)).length > 0 ? orderPath(id) : null}
   return href ?? decisionPath(await proposeFolder(tx, deps, orderIds, route))
 }
@@ -208,18 +230,19 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   const {manner, reason, orderedOn} = input
   if (orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   // Salary round orders and orders signed on paper skip validation here; any problems block them when they are applied.
-  if (order.salaryRoundId === null && !(await isIssuedAsSigned(tx.db, order))) await assertOrderIssuable(tx, order)
+  if (order.salaryRoundId === null && !(await mustIssueOrderAsSigned(tx.db, order)))
+    await assertOrderIssuable(tx, order)
   const number = Number(input.number)
   if (manner !== 'next' && (input.number === null || !Number.isInteger(number) || number < 1 || number > 999_999))
     throw invalidField('number', 'form.numberUnreadable')
   if (manner === 'back-filled' && reason === null) throw invalidField('reason', 'form.required')
-  const approvedOn = await approvalDay(tx.db, order.decisionId)
+  const approvedOn = await findRequestApprovalDate(tx.db, order.decisionId)
   if (approvedOn !== null && orderedOn < approvedOn && reason === null)
     throw invalidField('reason', 'order.problem.datedBefore', {day: approvedOn})
   const request = await findPendingOrderRequest(tx.db, order)
   if (request) {
-    if (input.asSigned || (await approvingStep(tx.db, request.id))?.onPaper)
-      await recordSignedDifferences(tx, deps, request)
+    if (input.asSigned || (await findApprovingStep(tx.db, request.id))?.onPaper)
+      await recordDifferencesFromSignedDocument(tx, deps, request)
     else assertNoDifferences(await listRequestDifferences(deps, tx.db, request))
   }
   const {scan, signerChanges} = input
@@ -243,13 +266,13 @@ async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, 
   const taken = await issueRegisterNumber(
     tx,
     deps,
-    {provinceId: order.unitId, code: orderRegister},
+    {provinceId: order.unitId, code: orderRegisterCode},
     manner === 'next' ? {manner} : {manner, number, reason},
     {subject: 'Order', subjectId: order.id, label: order.subject, on: orderedOn},
   )
   const signed = {number: String(taken.number), numberYear: taken.year, orderedOn, signedByName, signedByPost}
   // Check the signer only if different from the approver, who has already been checked.
-  const [approver = ''] = await approvingSignature(tx.db, order.decisionId ?? '')
+  const [approver = ''] = await loadApproverSignature(tx.db, order.decisionId ?? '')
   if (!isSameName(approver.slice(1, -1), signedByName)) await recordOrderSignature(tx, deps, {...order, ...signed})
   await putOrderInForce(tx, order, signed)
   await archiveIssuedDocument(tx, deps, orderDocumentTemplate, order.id, {on: orderedOn})

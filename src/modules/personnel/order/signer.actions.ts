@@ -3,7 +3,7 @@
 import type {Deps, Reader, Tx} from '#core'
 import {forbidden, invalid, pluckIds} from '#lib'
 import {
-  buildOfficeAuthority,
+  buildSigningPolicyForOffices,
   findOfficeHolderOn,
   listDecisionSteps,
   loadApprovalKinds,
@@ -13,24 +13,24 @@ import {filesOfRecord} from '#services/files'
 import {
   buildRecordingContext,
   type DocumentInterests,
+  hasInterestInDocument,
   identifySigner,
-  isOwnMatter,
   isSamePerson,
   noteSignature,
-  type PaperAct,
+  type OnPaperHandler,
   type PersonIdentity,
   type RecordingContext,
   type SigningPolicy,
   withdrawSignatures,
 } from '#services/from-paper'
-import {nameLetters} from '#thai'
+import {normalisePersonName} from '#thai'
 import {listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {listOrderUnitIds} from './concerned-units.store.ts'
-import {listFolderOrderLines, listFolderOrders} from './folder.store.ts'
-import {salaryRounds} from './increase/increase.ts'
+import {listOrderLinesSharingApproval, listOrdersSharingApproval} from './folder.store.ts'
+import {loadSalaryRoundHooks} from './increase/increase.ts'
 import {listOrderLines, orderById} from './order.store.ts'
-import {formatOrderNumber, grantsMandate, orderMatter, undoesAnotherOrder} from './order.ts'
+import {formatOrderNumber, grantsMandate, orderApprovalKindName, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
@@ -39,7 +39,7 @@ import type {OrderLineTable, OrderTable} from './tables.ts'
  */
 async function peopleIn(db: Reader, order: OrderTable) {
   const undone = undoesAnotherOrder(order.kind) ? await listOrderLines(db, order.correctsOrderId ?? '') : []
-  const lines = [...(await listFolderOrderLines(db, order)), ...undone]
+  const lines = [...(await listOrderLinesSharingApproval(db, order)), ...undone]
   const named = (acts: boolean) =>
     listOfficialIdsAndNames(
       db,
@@ -57,11 +57,11 @@ async function ownIncreasesMatchTables(
   order: OrderTable,
   own: readonly OrderLineTable[],
 ): Promise<boolean> {
-  const folder = await listFolderOrders(typing.db, order)
+  const folder = await listOrdersSharingApproval(typing.db, order)
   for (const {orderId, officialId} of own) {
     const {salaryRoundId, terms, kind = order.kind} = folder.find(({id}) => id === orderId) ?? {}
     if (!salaryRoundId || !terms || undoesAnotherOrder(kind)) return false
-    if (!(await (await salaryRounds(typing)).followsTable(typing.db, salaryRoundId, officialId))) return false
+    if (!(await (await loadSalaryRoundHooks(typing)).followsTable(typing.db, salaryRoundId, officialId))) return false
   }
   return own.length > 0
 }
@@ -78,14 +78,14 @@ export async function orderConcernsPerson(
   const order = await orderById(db, id)
   if (!order) return null
   const {acting, changed} = await peopleIn(db, order)
-  return !order.terms && isOwnMatter(person, {listed: [...acting, ...changed]})
+  return !order.terms && hasInterestInDocument(person, {listed: [...acting, ...changed]})
 }
 
 /**
  * Determines who has a personal interest in an order, for the signature checks. The governor may sign an order that
  * gives the governor an additional duty, because it confers no new authority.
  */
-export async function loadOrderStake(typing: RecordingContext, id: string): Promise<DocumentInterests> {
+export async function loadOrderInterestedParties(typing: RecordingContext, id: string): Promise<DocumentInterests> {
   const {db, clock} = typing
   const order = await orderById(db, id)
   if (!order) return {}
@@ -94,7 +94,9 @@ export async function loadOrderStake(typing: RecordingContext, id: string): Prom
     acting[0] && (await findOfficeHolderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
   const own = changed.filter((each) => isSamePerson(each, typing.actor)).map(({officialId}) => officialId)
   const lines =
-    own.length > 0 ? (await listFolderOrderLines(db, order)).filter(({officialId}) => own.includes(officialId)) : []
+    own.length > 0
+      ? (await listOrderLinesSharingApproval(db, order)).filter(({officialId}) => own.includes(officialId))
+      : []
   const listed = [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))]
   if (!(await ownIncreasesMatchTables(typing, order, lines)))
     return {listed, facts: (await Array.fromAsync(lines, (line) => ownLineFacts(db, line))).flat()}
@@ -122,24 +124,26 @@ async function ownLineFacts(db: Reader, line: OrderLineTable) {
 }
 
 /**
- * Prevents users from approving on screen an order that changes their own file, as `loadOrderStake` does for signatures
+ * Prevents users from approving on screen an order that changes their own file, as `loadOrderInterestedParties` does for signatures
  * on paper.
  * @throws Refusal `forbidden`
  */
 export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, decisionId: string): Promise<void> {
   if ((await listDecisionSteps(db, decisionId)).findLast(({outcome}) => outcome === 'approve')?.onPaper) return
-  if (isOwnMatter(actor, {listed: (await peopleIn(db, order)).changed})) throw forbidden('paperRecord.signer.concerned')
+  if (hasInterestInDocument(actor, {listed: (await peopleIn(db, order)).changed}))
+    throw forbidden('paperRecord.signer.concerned')
 }
 
 /**
  * Describes who may sign a provincial order: the governor or a delegate. Until the order's people are known, a delegate
  * for any agency is accepted.
  */
-export const provincialOrderAuthority = (
+export const buildProvincialOrderSigningPolicy = (
   typing: RecordingContext,
   unitId: string,
   concernedUnits: string[] | 'any' = 'any',
-): SigningPolicy => buildOfficeAuthority(typing, {offices: ['governor'], unitId, matter: orderMatter, concernedUnits})
+): SigningPolicy =>
+  buildSigningPolicyForOffices(typing, {offices: ['governor'], unitId, matter: orderApprovalKindName, concernedUnits})
 
 /**
  * Describes who may sign this order. The signer of another authority's order need not hold a recorded office, because
@@ -147,15 +151,17 @@ export const provincialOrderAuthority = (
  */
 async function loadSigningAuthority(typing: RecordingContext, order: OrderTable): Promise<SigningPolicy> {
   const {id, unitId, issuer, orderedBy, signedByPost} = order
-  const province = nameLetters((await loadUnitDirectoryOnDate(typing.db)).get(unitId)?.name ?? '')
+  const province = normalisePersonName((await loadUnitDirectoryOnDate(typing.db)).get(unitId)?.name ?? '')
   const isOutside =
     orderedBy !== 'governor' &&
-    !['', 'คำสั่ง', 'ผู้ว่าราชการ'].some((before) => nameLetters(issuer) === nameLetters(before) + province) &&
+    !['', 'คำสั่ง', 'ผู้ว่าราชการ'].some(
+      (before) => normalisePersonName(issuer) === normalisePersonName(before) + province,
+    ) &&
     !signedByPost?.includes('ผู้ว่าราชการจังหวัด')
   const units = await listOrderUnitIds(typing.db, order)
   const isUnfilled = units.length === 0 && order.state === 'draft' && order.correctsOrderId === null
-  const power = provincialOrderAuthority(typing, unitId, isUnfilled ? 'any' : units)
-  return {...power, ...(await loadOrderStake(typing, id)), isOutside, allowsPowerless: isOutside}
+  const power = buildProvincialOrderSigningPolicy(typing, unitId, isUnfilled ? 'any' : units)
+  return {...power, ...(await loadOrderInterestedParties(typing, id)), isOutside, allowsPowerless: isOutside}
 }
 
 async function signerProblem(tx: Tx, deps: Deps, id: string) {
@@ -189,7 +195,7 @@ async function buildVerificationContent(
   order: OrderTable,
   stake: DocumentInterests,
 ): Promise<DocumentInterests> {
-  const drawn = await (await loadApprovalKinds(modules)).get(orderMatter)?.draw(db, order.id)
+  const drawn = await (await loadApprovalKinds(modules)).get(orderApprovalKindName)?.draw(db, order.id)
   const blocks =
     (order.terms ? drawn?.document.attached : drawn?.document.blocks)?.filter(({kind}) => kind === 'table') ?? []
   const facts = [
@@ -213,13 +219,16 @@ export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
   await withdrawSignatures(tx, on)
   await noteSignature(tx, deps, 'order-signed', on, paper, {
-    power: {...power, ...(isOwnMatter(tx.actor, power) && (await buildVerificationContent(tx, deps, order, power)))},
+    power: {
+      ...power,
+      ...(hasInterestInDocument(tx.actor, power) && (await buildVerificationContent(tx, deps, order, power))),
+    },
     field: 'signedByName',
     fileIds: pluckIds(await filesOfRecord(tx.db, 'Order', order.id)),
   })
 }
 
-export const orderSignatureAct: PaperAct = {
+export const orderSignatureOnPaperHandler: OnPaperHandler = {
   label: 'order.signedAct',
   subject: 'Order',
   async titleOf({db}, {subjectId}, t) {

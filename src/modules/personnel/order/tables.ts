@@ -1,7 +1,7 @@
 import type {Json} from '#lib'
 import type {Day} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
-import type {LineProblem, OrderAction, OrderKind, OrderOrigin, OrderState} from './order.ts'
+import type {OrderAction, OrderKind, OrderLineProblems, OrderOrigin, OrderState} from './order.ts'
 
 declare module '#core' {
   interface Database {
@@ -46,7 +46,7 @@ export type OrderTable = {
   issued: number
   state: OrderState
   /** The problems that prevented the order from being applied on its effective date, as JSON. */
-  heldUp: Json<LineProblem[]> | null
+  heldUp: Json<OrderLineProblems[]> | null
   decisionId: string | null
   appliedAt: string | null
   recordedBy: string | null

@@ -7,7 +7,7 @@ import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {postingFields} from '../official/official-row.ts'
 import {parseIncreaseFigures} from './increase/increase.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
-import {readFrozenEve} from './values-before.ts'
+import {parseValuesBeforeOrder} from './values-before.ts'
 
 type Posting = ValuesBeforeOrder['postings'] extends Map<string, infer Row> ? Row : never
 type FrozenEve = Posting & {salary: number; terms?: object}
@@ -45,7 +45,7 @@ export async function loadPrintedValuesBeforeOrder(
   )
   for (const line of lines) {
     if (isFrozen(line)) {
-      const {salary, terms, ...posting} = readFrozenEve(line.eve ?? '') as FrozenEve
+      const {salary, terms, ...posting} = parseValuesBeforeOrder(line.eve ?? '') as FrozenEve
       postings.set(line.officialId, posting)
       salaries.set(line.officialId, {salary})
     } else if (line.toSalary !== null && order.salaryRoundId !== null)

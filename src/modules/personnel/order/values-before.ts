@@ -5,7 +5,7 @@ import {frozenJsonReader} from '#lib'
  * Parses the JSON snapshot stored with a line of a personnel order: the official's position and salary on the day
  * before the order takes effect, and the line's extra wording. Unknown values are absent.
  */
-export const readFrozenEve = frozenJsonReader(
+export const parseValuesBeforeOrder = frozenJsonReader(
   'frozen eve',
   z
     .object({

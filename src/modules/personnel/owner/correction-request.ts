@@ -1,7 +1,7 @@
 // A correction request: the part of their personnel file that an official wants corrected, and the requested values.
 
 import {readJson} from '#lib'
-import {arabicDigits, cleanLines, samePhone} from '#thai'
+import {arabicDigits, cleanLines, isSamePhoneNumber} from '#thai'
 import type {FormValues} from '#web'
 import {entriesPath} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
@@ -21,7 +21,7 @@ export const correctableFileSections = [
  * The general fields for which an official can propose new values. Position, pay and status are changed by orders, so
  * requests about them are free text.
  */
-export const requestableFields = [
+export const correctionRequestableFields = [
   'title',
   'firstName',
   'surname',
@@ -46,7 +46,7 @@ export function diffRequestedChanges(
   const differing = fields.flatMap((field) => {
     const was = textOf(currentValues[field])
     const wanted = textOf(typed[field])
-    const isSame = field === 'phone' ? samePhone(was, wanted) : arabicDigits(was) === arabicDigits(wanted)
+    const isSame = field === 'phone' ? isSamePhoneNumber(was, wanted) : arabicDigits(was) === arabicDigits(wanted)
     return isSame || typed[field] === undefined ? [] : [[field, {was, wanted}] as const]
   })
   return differing.length === 0 ? null : Object.fromEntries(differing)

@@ -6,13 +6,13 @@ import {entryDocumentField} from '../entry/entry.fields.ts'
 import {entryDocumentTypes} from '../entry/entry-files.ts'
 import {findEntryKind} from '../entry/entry-kind.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
-import {diffRequestedChanges, requestableFields} from './correction-request.ts'
+import {correctionRequestableFields, diffRequestedChanges} from './correction-request.ts'
 import {
   type CorrectionRequestRow,
   certifications,
   correctionRequests,
   findCorrectionRequest,
-  lastCertification,
+  findLatestFileCertification,
 } from './owner.store.ts'
 
 /** The explanation and attachment fields of a correction request, shown after the fields of the section concerned. */
@@ -47,7 +47,7 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
 export async function withdrawCertification(tx: Tx, officialId: string, id: string, reason: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('certify', 'Official', row)
-  const last = await lastCertification(tx.db, officialId)
+  const last = await findLatestFileCertification(tx.db, officialId)
   if (last?.id !== id) throw conflict('refusal.changed')
   await certifications.remove(tx, last, 'certification-withdrawn', {
     unitId: row.unitId,
@@ -79,7 +79,7 @@ export async function requestFileCorrection(
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('ask', 'Official', row)
   const kind = findEntryKind(about)
-  const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : requestableFields
+  const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : correctionRequestableFields
   const changes = diffRequestedChanges(fields, stood, typed)
   const {unitId} = row
   const id = await correctionRequests.add(

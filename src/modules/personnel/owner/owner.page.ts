@@ -24,7 +24,7 @@ type RequestItemContext = {
   gone: boolean
 }
 
-export const correctionRequestItem = (
+export const buildCorrectionRequestItem = (
   row: CorrectionRequestRow,
   {files, answers, gone}: RequestItemContext,
   t: Translate,
@@ -60,7 +60,7 @@ function actionsOf(row: CorrectionRequestRow, gone: boolean, t: Translate) {
   }
 }
 
-type Items = ReturnType<typeof correctionRequestItem>[]
+type Items = ReturnType<typeof buildCorrectionRequestItem>[]
 type Owner = {
   row: OfficialRow
   certified: CertificationTable | undefined

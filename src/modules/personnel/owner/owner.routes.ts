@@ -8,7 +8,7 @@ import {type Ctx, correctionReason, formGroup, getPageReader, idParam, type Rout
 import {certificatesPanel, listVisibleCertificatesOfOfficial} from '../certificate/certificate.page.ts'
 import {withEducation} from '../entry/education.ts'
 import {buildDetailRowsField, buildEntryKindFields, entryFields} from '../entry/entry.fields.ts'
-import {findCurrentEntry, listOfficialEntries, validEntryIds} from '../entry/entry.store.ts'
+import {filterValidEntryIds, findCurrentEntry, listOfficialEntries} from '../entry/entry.store.ts'
 import {validateFileEntry} from '../entry/entry-input.ts'
 import {entryKinds, findEntryKind} from '../entry/entry-kind.ts'
 import {
@@ -18,11 +18,11 @@ import {
   readOfficialForm,
 } from '../official/change/index.ts'
 import {officialPath} from '../official/official.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {answersReadEvent, countUnreadHrAnswers} from '../requests.store.ts'
+import {buildHrAnswersReadEvent, countUnreadHrAnswers} from '../requests.store.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {correctableFileSections, correctionRequestsPath, requestableFields} from './correction-request.ts'
+import {correctableFileSections, correctionRequestableFields, correctionRequestsPath} from './correction-request.ts'
 import {
   answerCorrectionRequest,
   assertCorrectionRequestAnswered,
@@ -33,18 +33,18 @@ import {
   requestFileCorrection,
   withdrawCertification,
 } from './owner.actions.ts'
-import {correctionRequestItem, correctionRequestsPage, fileOwnerPage} from './owner.page.ts'
+import {buildCorrectionRequestItem, correctionRequestsPage, fileOwnerPage} from './owner.page.ts'
 import {
   type CorrectionRequestRow,
   countFileChangesSince,
   findCorrectionRequest,
-  lastCertification,
+  findLatestFileCertification,
   listCorrectionRequests,
   listPersonnelFileAccesses,
 } from './owner.store.ts'
 import {
+  buildCorrectionRequestFormValues,
   correctionRequestFormHeader,
-  currentValuesForRequest,
   formatFileSectionName,
   newCorrectionRequestPage,
 } from './request.page.ts'
@@ -53,7 +53,7 @@ const base = '/personnel/officials/:id/correction-requests'
 
 const personal = {...personalDetailFields, ...officialContactFields}
 const fileFields = {
-  details: buildDetailRowsField(Object.fromEntries(requestableFields.map((name) => [name, personal[name]]))),
+  details: buildDetailRowsField(Object.fromEntries(correctionRequestableFields.map((name) => [name, personal[name]]))),
   validFrom: null,
   validTo: null,
 }
@@ -72,7 +72,7 @@ function correctionRequestRoutes(router: Routes, deps: Deps): void {
           about,
           entry,
           kind: findEntryKind(about),
-          stood: currentValuesForRequest(row, about, entry, getPageReader(ctx, deps)),
+          stood: buildCorrectionRequestFormValues(row, about, entry, getPageReader(ctx, deps)),
         }
       },
       fields: {...entryFields, ...correctionRequestFields},
@@ -98,7 +98,7 @@ function correctionRequestRoutes(router: Routes, deps: Deps): void {
 /** Validates the values that an official requests, using the same rules as HR's correction form. */
 function checkFile(stood: OfficialFormBody, body: OfficialFormBody, today: Day): Problem[] {
   const typed = Object.fromEntries(
-    Object.entries(body).filter(([name]) => requestableFields.some((each) => each === name)),
+    Object.entries(body).filter(([name]) => correctionRequestableFields.some((each) => each === name)),
   )
   return readOfficialForm({...stood, ...typed}, today, false).problems.filter(({field}) => field in typed)
 }
@@ -109,7 +109,7 @@ function checkFile(stood: OfficialFormBody, body: OfficialFormBody, today: Day):
  */
 async function requireOwnFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   const {ability} = ctx.state.caller
-  const row = orNotFound(await visibleOfficial(deps.db, ability, idParam(ctx)))
+  const row = orNotFound(await findVisibleOfficial(deps.db, ability, idParam(ctx)))
   if (!can(ability, 'certify', 'Official', row) || row.id !== ctx.state.caller.actor.officialId) throw forbidden()
   return row
 }
@@ -201,8 +201,10 @@ async function showOwner(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   const t = translatorFor(ctx)
   if ((await countUnreadHrAnswers(deps.db, row.id, deps.clock.now())) > 0)
-    await recordReadAccess(deps, caller, async (tx) => tx.record({...answersReadEvent(row.id), unitId: row.unitId}))
-  const certified = await lastCertification(deps.db, row.id)
+    await recordReadAccess(deps, caller, async (tx) =>
+      tx.record({...buildHrAnswersReadEvent(row.id), unitId: row.unitId}),
+    )
+  const certified = await findLatestFileCertification(deps.db, row.id)
   const above = unitsAbove(await unitDirectory(deps.db), row.unitId)
   const looks = await listPersonnelFileAccesses(deps.db, row.id, above, caller.actor.accountId, maxShownItems)
   const roles = await loadRolesEverGranted(
@@ -242,14 +244,14 @@ async function itemsOf(ctx: Ctx, deps: Deps, rows: readonly CorrectionRequestRow
   const files = await listFileViewsByRecord(deps, 'CorrectionRequest', pluckIds(rows), t)
   const {ability} = ctx.state.caller
   const waiting = rows.filter(({state}) => state === 'waiting')
-  const existing = await validEntryIds(
+  const existing = await filterValidEntryIds(
     deps.db,
     waiting.flatMap(({entryId}) => entryId ?? []),
   )
   return rows.map((row) => {
     const answers = can(ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId})
     const gone = row.entryId !== null && !existing.has(row.entryId)
-    return correctionRequestItem(row, {files: files.get(row.id) ?? [], answers, gone}, t)
+    return buildCorrectionRequestItem(row, {files: files.get(row.id) ?? [], answers, gone}, t)
   })
 }
 

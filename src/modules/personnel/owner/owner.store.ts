@@ -31,8 +31,10 @@ const latestCertification = cachedQuery((db: Reader, {officialId}: {officialId: 
     .limit(sql.lit(1)),
 )
 
-export const lastCertification = async (db: Reader, officialId: string): Promise<CertificationTable | undefined> =>
-  (await latestCertification(db, {officialId}))[0]
+export const findLatestFileCertification = async (
+  db: Reader,
+  officialId: string,
+): Promise<CertificationTable | undefined> => (await latestCertification(db, {officialId}))[0]
 
 /** The number of changes to a file after an instant, counted by events. */
 export async function countFileChangesSince(db: Reader, officialId: string, at: string): Promise<number> {

@@ -47,7 +47,7 @@ export function newCorrectionRequestPage(
 const ofKind = (entries: readonly PersonnelEntry[], {name}: EntryKind) => entries.filter(({kind}) => kind === name)
 
 /** Returns the initial values of the request form: the current values of the entry, or of the file's general fields. */
-export function currentValuesForRequest(
+export function buildCorrectionRequestFormValues(
   row: OfficialRow,
   about: string,
   entry: PersonnelEntry | null,

@@ -37,7 +37,7 @@ type EstablishmentPageData = {
 export type EstablishmentLocale = {lang: Lang; t: Translate}
 
 /** The table for the page, the print page and the workbook. */
-export function establishmentTable(
+export function buildEstablishmentTable(
   {rows, directory, today}: Omit<EstablishmentPageData, 'keeps' | 'filter'>,
   {lang, t}: EstablishmentLocale,
 ) {
@@ -70,7 +70,7 @@ export function establishmentPage(read: EstablishmentPageData, locale: Establish
   const {filter, directory, keeps} = read
   const {t} = locale
   const fields = establishmentFilterToParams(filter)
-  const table = establishmentTable(read, locale)
+  const table = buildEstablishmentTable(read, locale)
   const chip = (name: string, label: string) => ({
     label,
     href: withQuery(establishmentPath, establishmentFilterToParams(filter, name)),
@@ -103,7 +103,7 @@ export function establishmentDocument(read: EstablishmentPageData, locale: Estab
   const {filter, directory} = read
   const {t} = locale
   const of = [directory.get(filter.unit)?.label, filter.kind].filter(Boolean).join(' ')
-  const table = establishmentTable(read, locale)
+  const table = buildEstablishmentTable(read, locale)
   // a unit is named only in its first row
   const items = table.items.map(({lines, open, ...item}) => ({
     ...item,

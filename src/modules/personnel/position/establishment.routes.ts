@@ -1,30 +1,30 @@
 import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, getPageReader, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
-import {unitsWithin} from '../official/list/list.ts'
+import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
-import {resolveExportUnitId, unitDirectory, unitExportEvent} from '../unit/unit-directory.ts'
+import {createUnitExportEventBuilder, resolveExportUnitId, unitDirectory} from '../unit/unit-directory.ts'
 import {
+  buildEstablishmentTable,
   type EstablishmentFilter,
   type EstablishmentLocale,
   establishmentDocument,
   establishmentFilters,
   establishmentFilterToParams,
   establishmentPage,
-  establishmentTable,
 } from './establishment.page.ts'
-import {establishmentRows} from './establishment.store.ts'
+import {loadEstablishmentRows} from './establishment.store.ts'
 import {establishmentPath} from './establishment.ts'
 
 /** The establishment table, whose rows the page and the exported workbook share. */
-type Table = ReturnType<typeof establishmentTable>
+type Table = ReturnType<typeof buildEstablishmentTable>
 
 function establishmentSheet({items}: Table, unitId: string, {t}: EstablishmentLocale): Sheet {
   const head = ['unit', 'kind', 'type', 'levels', 'posts', 'occupied', 'vacant', 'frozen', 'openPosts'] as const
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+  async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
     for (const {unit, lines, open} of items)
       for (const row of lines) {
         const named = open.filter(({rank}) => rank === row.rank)
@@ -41,7 +41,7 @@ function establishmentSheet({items}: Table, unitId: string, {t}: EstablishmentLo
     headings: head.map((name) => t(`establishment.head.${name}`)),
     rows: rows(),
     count: null,
-    eventOf: unitExportEvent('personnel.position.exported', unitId),
+    eventOf: createUnitExportEventBuilder('personnel.position.exported', unitId),
   }
 }
 
@@ -71,9 +71,9 @@ async function readTable(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const filter = filterOf(ctx)
   const directory = await unitDirectory(deps.db)
-  const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   const today = deps.clock.today()
-  const rows = await establishmentRows(deps.db, ability, {units, kind: filter.kind}, today)
+  const rows = await loadEstablishmentRows(deps.db, ability, {units, kind: filter.kind}, today)
   return {rows, filter, directory, today, keeps: canSome(ability, 'edit', 'Position')}
 }
 
@@ -98,5 +98,5 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const read = await readTable(ctx, deps)
   const locale = getPageReader(ctx, deps)
   const unitId = resolveExportUnitId(read.directory, read.filter.unit)
-  return establishmentSheet(establishmentTable(read, locale), unitId, locale)
+  return establishmentSheet(buildEstablishmentTable(read, locale), unitId, locale)
 }

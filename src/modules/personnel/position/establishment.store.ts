@@ -4,7 +4,7 @@ import {type Ability, cachedRows, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import type {EstablishmentRow} from './establishment.ts'
-import {isPositionOccupied} from './position-list.store.ts'
+import {positionOccupiedCondition} from './position-list.store.ts'
 
 /**
  * The filter of the establishment table. A null `units` means all units, and an empty `kind` means all staff
@@ -16,11 +16,11 @@ type EstablishmentQuery = {units: string[] | null; kind: string}
  * Loads the rows of the establishment table. Occupied positions are counted in groups, while each vacant position has
  * its own row with the date it fell vacant.
  */
-export function establishmentRows(db: Reader, ability: Ability, {units, kind}: EstablishmentQuery, today: Day) {
+export function loadEstablishmentRows(db: Reader, ability: Ability, {units, kind}: EstablishmentQuery, today: Day) {
   const each = db
     .selectFrom('position')
     .select(['id', 'unitId', 'kind', 'positionType', 'levelLow', 'levelHigh', 'number', 'title', 'frozen', 'numberKey'])
-    .select((where) => where.case().when(isPositionOccupied(where)).then(1).else(0).end().as('held'))
+    .select((where) => where.case().when(positionOccupiedCondition(where)).then(1).else(0).end().as('held'))
     .where('abolishedOn', 'is', null)
     .where(visible(ability, 'read', 'Position', 'position'))
     .$if(units !== null, (query) => query.where('unitId', 'in', units?.length ? units : ['']))

@@ -8,8 +8,8 @@ import type {Administration} from './position.ts'
  */
 type Power = 'orders' | 'delegated' | 'opinion' | 'agency' | 'told'
 
-export const governorActs = ['appointment', 'promotion', 'salary', 'discipline'] as const
-type GovernorPower = Record<(typeof governorActs)[number], Power>
+export const governorAuthorityAreas = ['appointment', 'promotion', 'salary', 'discipline'] as const
+type GovernorPower = Record<(typeof governorAuthorityAreas)[number], Power>
 
 type Post = {
   kind: string
@@ -48,7 +48,7 @@ const ministryLevels = ['เชี่ยวชาญ', 'ทรงคุณวุ
  * Determines the governor's authority over a position's holder. Returns null if the administration, position type or
  * level is missing or unknown.
  */
-export function governorPower({kind, positionType, level, administration}: Post): GovernorPower | null {
+export function getGovernorAuthority({kind, positionType, level, administration}: Post): GovernorPower | null {
   if (administration === null) return null
   if (administration === 'central') return informedOnly
   if (kind !== 'ข้าราชการ') return agencyDecides
@@ -63,13 +63,13 @@ export function governorPower({kind, positionType, level, administration}: Post)
  * Determines the governor's authority for a position with a range of levels. Returns null if it differs between the
  * lowest and highest level.
  */
-export function governorPowerForLevelRange({
+export function getGovernorAuthorityForLevelRange({
   levelLow,
   levelHigh,
   ...post
 }: Omit<Post, 'level'> & {levelLow: string | null; levelHigh: string | null}): GovernorPower | null {
-  const low = governorPower({...post, level: levelLow ?? levelHigh})
-  const high = governorPower({...post, level: levelHigh ?? levelLow})
+  const low = getGovernorAuthority({...post, level: levelLow ?? levelHigh})
+  const high = getGovernorAuthority({...post, level: levelHigh ?? levelLow})
   return JSON.stringify(low) === JSON.stringify(high) ? low : null
 }
 
@@ -77,14 +77,14 @@ export function governorPowerForLevelRange({
  * Returns the message key suffix that explains the extent of the governor's authority over a position. Its branches
  * mirror those of `getGovernorAuthority`.
  */
-export function governorPowerReasonKey(post: Post): string {
+export function getGovernorAuthorityReasonKey(post: Post): string {
   const {kind, positionType, administration} = post
   if (administration === null) return 'administrationUnknown'
   if (administration === 'central') return 'central'
   if (kind !== 'ข้าราชการ') return 'employee'
   if (positionType === 'บริหาร') return 'executive'
   if (positionType === 'อำนวยการ') return 'directing'
-  const power = governorPower(post)
+  const power = getGovernorAuthority(post)
   if (power === null) return 'levelUnknown'
   return power === governorDecides ? 'ordered' : 'ministryLevel'
 }

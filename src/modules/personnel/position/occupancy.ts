@@ -42,12 +42,12 @@ export function listPositionHoldings(
   return found
 }
 
-export const isHoldingActiveOn = ({from, to}: PositionHolding, day: Day): boolean =>
+export const isPositionHeldOn = ({from, to}: PositionHolding, day: Day): boolean =>
   (from === null || from <= day) && (to === null || to > day)
 
 /** The day on which a post became vacant; null if it is occupied or no holder is known. */
-export function vacantSince(holdings: readonly PositionHolding[], today: Day): Day | null {
-  if (holdings.some((each) => isHoldingActiveOn(each, today))) return null
+export function findVacancyStartDate(holdings: readonly PositionHolding[], today: Day): Day | null {
+  if (holdings.some((each) => isPositionHeldOn(each, today))) return null
   const ended = holdings.flatMap(({to}) => (to !== null && to <= today ? [to] : []))
   return ended.sort().at(-1) ?? null
 }

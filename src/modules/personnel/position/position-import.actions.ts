@@ -1,9 +1,9 @@
 // Reads a table of posts and applies it to the register.
 import {type Caller, can, canSome, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict, forbidden, readJson} from '#lib'
-import {buildVocabulary, type Column, isBlankOrDash, type TableForm, type Vocabulary} from '#lib/tables'
+import {buildVocabulary, type Column, type ImportTableDefinition, isBlankOrDash, type Vocabulary} from '#lib/tables'
 import {addRowNote, type ImportHandler, listExportedHeadings, type UploadReference} from '#services/imports'
-import {isJobActive, type JobRunner, jobProgress, scheduleJob} from '#services/jobs'
+import {isJobActive, type JobRunner, loadJobProgress, scheduleJob} from '#services/jobs'
 import {addYears, type Day} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
@@ -18,9 +18,9 @@ import {
   staffCategoryVocabulary,
 } from '../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
-import {toImportUnits, unitVocabularies} from '../workbook/unit-vocabulary.ts'
+import {buildUnitVocabularies, toImportUnits} from '../workbook/unit-vocabulary.ts'
 import {addPositions} from './position.actions.ts'
-import {positionRow} from './position.ts'
+import {buildNewPositionRow} from './position.ts'
 import {loadPositionsByKey, loadUsedPositionKeys, positionImports} from './position-import.store.ts'
 import {
   type AcceptedPositionRow,
@@ -103,8 +103,11 @@ const column = (
   ...more,
 })
 
-export function positionsForm(units: readonly ImportUnit[], today: Day): TableForm<ParsedPositionField> {
-  const {unit, group} = unitVocabularies(units)
+export function buildPositionImportFormat(
+  units: readonly ImportUnit[],
+  today: Day,
+): ImportTableDefinition<ParsedPositionField> {
+  const {unit, group} = buildUnitVocabularies(units)
   const applies: Column<ParsedPositionField>['applies'] = ({kind}) => mayHaveLevel(kind)
   const level = {within: 'positionType', applies} as const
   return {
@@ -171,7 +174,7 @@ const isAsStored = (post: object, stored: Record<string, unknown> | undefined): 
  * Builds the upload handler that turns a workbook of positions into an import preview.
  * @throws Refusal `forbidden`
  */
-export async function positionsIntake(
+export async function createPositionImportHandler(
   {db, clock}: Deps,
   {actor, ability}: Caller,
 ): Promise<ImportHandler<ParsedPositionField>> {
@@ -181,7 +184,7 @@ export async function positionsIntake(
   return {
     office: await findUploaderOffice(db, actor),
     from: {label: 'positionImport.title', href: positionImportsPath},
-    form: positionsForm(units, clock.today()),
+    form: buildPositionImportFormat(units, clock.today()),
     async take(tx, taken, table) {
       const numbers = table.rows.map(({values}) => values.number ?? '')
       const used = await loadPositionsByKey(tx.db, numbers)
@@ -206,7 +209,7 @@ export async function savePositionImportPreview(
   const read = {accepted: checked.accepted.length, refused: checked.refused.length, content: JSON.stringify(checked)}
   if (again) {
     const row = await previewedImport(tx, id)
-    const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
+    const job = row.jobId ? await loadJobProgress(tx.db, row.jobId) : null
     if (isJobActive(job)) throw conflict('positionImport.problem.underWay')
     return positionImports.change(tx, row, {...read, jobId: null}, 'read-again')
   }
@@ -282,7 +285,7 @@ export const applyPositionImport: JobRunner = async (deps, run) => {
 export async function addImportedPositions(tx: Tx, posts: readonly Pick<AcceptedPositionRow, 'post'>[]): Promise<void> {
   const byDay = Map.groupBy(posts, ({post}) => post.since)
   for (const [since, some] of byDay) {
-    const rows = some.map(({post: {since: _, ...post}}) => positionRow(post, tx.now))
+    const rows = some.map(({post: {since: _, ...post}}) => buildNewPositionRow(post, tx.now))
     await addPositions(tx, rows, since)
   }
 }

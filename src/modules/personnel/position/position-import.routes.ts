@@ -4,7 +4,7 @@ import {writeWorkbook} from '#lib/sheets'
 import {decodeRowPosition} from '#lib/tables'
 import {loadTimeline} from '#services/history'
 import {buildImportFormOptions, buildImportPanel, findUploadedTable, parsePreviewVersion} from '#services/imports'
-import {isJobActive, type JobProgress, jobProgress} from '#services/jobs'
+import {isJobActive, type JobProgress, loadJobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -207,7 +207,7 @@ function requireEdit(ctx: Ctx): void {
 async function loadImport(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const row = orNotFound(await positionImports.one(deps.db, caller.ability, idParam(ctx)))
-  const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
+  const job = row.jobId ? await loadJobProgress(deps.db, row.jobId) : null
   const {events, all} = await loadTimeline(deps, caller, 'PositionImport', row.id, lang)
   const underWay = row.state === 'previewed' && isJobActive(job)
   const reading = buildImportPanel(ctx, await findUploadedTable(deps, row.id), row.state === 'previewed' && !underWay)

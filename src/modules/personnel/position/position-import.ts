@@ -2,13 +2,13 @@
 
 import type {Message, Problem} from '#lib'
 import {cleanCell, formatRowPositions, type ParsedTable, type RowNote, type TableRow} from '#lib/tables'
-import {type Day, numberKey} from '#thai'
+import {type Day, toIdentifierComparisonKey} from '#thai'
 import {rowSchema} from '#web'
-import {zodProblems} from '#web/fields'
+import {zodErrorToFieldErrors} from '#web/fields'
 import {type ListImportColumns, mergeRowProblems, type RowProblem} from '../workbook/list-import.ts'
 import {newPositionFields, type PositionInput, validatePositionLevels} from './position.fields.ts'
 import {positionsPath} from './position.ts'
-import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts'
+import {inferPositionTypeFromLevel, positionTypes, readPositionLevel} from './position-level.ts'
 
 export const positionImportsPath = `${positionsPath}/imports`
 export const positionImportPath = (id: string): string => `${positionImportsPath}/${id}`
@@ -38,8 +38,8 @@ export const positionImportColumns: ListImportColumns<PositionImportField> = {
   required: ['kind', 'number', 'title', 'unitId', 'ministry', 'department'],
 }
 
-export type NewPost = PositionInput & {since: Day | null}
-export type AcceptedPositionRow = {row: number; post: NewPost; unit: string}
+export type NewImportedPosition = PositionInput & {since: Day | null}
+export type AcceptedPositionRow = {row: number; post: NewImportedPosition; unit: string}
 export type RejectedPositionRow = {row: number; number: string; title: string; problems: RowProblem[]}
 
 /**
@@ -64,7 +64,7 @@ export const positionIdentityKey = ({
   kind: string
   department: string
   number: string
-}): string => [kind, department, numberKey(number)].join('\n')
+}): string => [kind, department, toIdentifierComparisonKey(number)].join('\n')
 
 /** Converts a workbook row to the input of the position form, inferring a missing position type from the level. */
 function formInputOf({values}: TableRow<ParsedPositionField>) {
@@ -74,7 +74,7 @@ function formInputOf({values}: TableRow<ParsedPositionField>) {
     const read = readPositionLevel(values[field] ?? '', type)
     if (!read.ok) continue
     input[field] = read.level
-    input.positionType ||= read.type ?? typeOfLevel(read.level) ?? ''
+    input.positionType ||= read.type ?? inferPositionTypeFromLevel(read.level) ?? ''
   }
   return input
 }
@@ -94,7 +94,10 @@ export function checkPositionRows(
   for (const each of rows) {
     const {place: row, written} = each
     const read = newPosition.safeParse(formInputOf(each))
-    const problems = mergeRowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(rowProblem))
+    const problems = mergeRowProblems(
+      each,
+      read.success || each.alone ? [] : zodErrorToFieldErrors(read.error).map(rowProblem),
+    )
     const {since} = read.success ? read.data : {since: null}
     if (since !== null && since > today)
       problems.push(rowProblem({field: 'since', message: {key: 'position.problem.dayAhead', values: {today}}}))

@@ -46,11 +46,11 @@ export const levelRank = (type: PositionType, level: PositionLevel): number =>
   (levelsByPositionType[type] as readonly PositionLevel[]).indexOf(level)
 
 /** Whether this type has this level. */
-export const levelBelongsTo = (level: PositionLevel, type: PositionType): boolean => levelRank(type, level) >= 0
+export const isLevelOfPositionType = (level: PositionLevel, type: PositionType): boolean => levelRank(type, level) >= 0
 
 /** The only type that has this level; null for ต้น and สูง. */
-export function typeOfLevel(level: PositionLevel): PositionType | null {
-  const types = positionTypes.filter((type) => levelBelongsTo(level, type))
+export function inferPositionTypeFromLevel(level: PositionLevel): PositionType | null {
+  const types = positionTypes.filter((type) => isLevelOfPositionType(level, type))
   return types.length === 1 ? types[0]! : null
 }
 
@@ -81,7 +81,7 @@ export function readPositionLevel(text: string, type: PositionType | null): Read
   const levels: readonly PositionLevel[] = coded ? levelsByPositionType[coded] : positionLevels
   const level = place ? levels[Number(place) - 1] : levels.find((each) => each === rest)
   if (!level) return unknownLevel(cleanText(text), type)
-  const belongs = type === null || (levelBelongsTo(level, type) && (coded === null || coded === type))
+  const belongs = type === null || (isLevelOfPositionType(level, type) && (coded === null || coded === type))
   if (belongs) return {ok: true, level, type: coded}
   return parseFailure('positionLevel.otherType', {level, type}, levelsByPositionType[type])
 }

@@ -1,7 +1,7 @@
 // Resolves the position numbers of many officials to positions in the position register.
 import {sql} from 'kysely'
 import {type Reader, readInBatches} from '#core'
-import {numberKey} from '#thai'
+import {toIdentifierComparisonKey} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {mapUnitsToDepartments} from './department.ts'
 import {positionNumberSortKey} from './position.ts'
@@ -23,13 +23,13 @@ export type PositionCandidates = {own: NumberedPost[]; others: NumberedPost[]}
 export async function listPositionsByNumber(db: Reader, numbers: readonly string[]): Promise<NumberedPost[]> {
   if (numbers.length === 0 || !(await db.selectFrom('position').select('id').limit(sql.lit(1)).executeTakeFirst()))
     return []
-  const keys = new Set(numbers.map(numberKey))
+  const keys = new Set(numbers.map(toIdentifierComparisonKey))
   // The sort key ignores Thai digits and leading zeros, but not a trailing '.0', so that variant is searched too.
   const written = new Set([...numbers, ...keys, ...[...keys].map((key) => `${key}.0`)])
   const posts: NumberedPost[] = await readInBatches(new Set([...written].map(positionNumberSortKey)), (batch) =>
     db.selectFrom('position').select(columns).where('numberKey', 'in', batch),
   )
-  return posts.filter(({number}) => keys.has(numberKey(number)))
+  return posts.filter(({number}) => keys.has(toIdentifierComparisonKey(number)))
 }
 
 /**

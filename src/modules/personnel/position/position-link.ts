@@ -1,5 +1,11 @@
 // Decides whether two postings refer to the same numbered position.
-import {formatWithCommas, numberKey, plainNumber, searchText, thaiDigits} from '#thai'
+import {
+  buildNormalisedSearchText,
+  formatWithCommas,
+  normaliseIdentifierNumber,
+  thaiDigits,
+  toIdentifierComparisonKey,
+} from '#thai'
 import {positionLevels} from './position-level.ts'
 
 /**
@@ -20,10 +26,10 @@ type Numbered = Pick<PositionReference, 'personnelType' | 'positionNumber'>
 
 /** Builds a key from the staff category and position number, because each category has its own numbering. */
 export const staffCategoryNumberKey = ({personnelType, positionNumber}: Numbered): string =>
-  `${personnelType} ${numberKey(positionNumber ?? '')}`
+  `${personnelType} ${toIdentifierComparisonKey(positionNumber ?? '')}`
 
 const levelAtEnd = new RegExp(`(ระดับ)?(${positionLevels.join('|')})$`)
-const bareTitle = (title: string) => searchText(title).replace(levelAtEnd, '')
+const bareTitle = (title: string) => buildNormalisedSearchText(title).replace(levelAtEnd, '')
 
 /** Whether two position titles match, ignoring an appended level. A null title matches anything. */
 export const positionTitlesMatch = (one: string | null, other: string | null): boolean =>
@@ -33,7 +39,7 @@ export const positionTitlesMatch = (one: string | null, other: string | null): b
  * Whether an official keeps their position after a change. They do so in any unit, as long as the number, staff
  * category and title stay the same.
  */
-export const keepsPost = (current: PositionReference, next: PositionReference): boolean =>
+export const keepsSamePosition = (current: PositionReference, next: PositionReference): boolean =>
   Boolean(current.positionId) &&
   staffCategoryNumberKey(current) === staffCategoryNumberKey(next) &&
   positionTitlesMatch(current.positionTitle ?? '', next.positionTitle)
@@ -41,18 +47,18 @@ export const keepsPost = (current: PositionReference, next: PositionReference): 
 /** Whether the post must be looked up again. */
 export function needsPositionLookup(current: PositionReference, next: PositionReference): boolean {
   const fields = ['positionNumber', 'personnelType', 'positionTitle', 'unitId', 'status'] as const
-  return fields.some((field) => current[field] !== next[field]) && !keepsPost(current, next)
+  return fields.some((field) => current[field] !== next[field]) && !keepsSamePosition(current, next)
 }
 
 const maxDigits = 8
 
 /** Lists the spellings of a position number to search for, because postings store the number exactly as typed. */
 export function listPositionNumberSpellings(number: string): string[] {
-  const key = numberKey(number)
+  const key = toIdentifierComparisonKey(number)
   const filled = Array.from({length: maxDigits}, (_, at) => key.padStart(at + 1, '0'))
   const others = /^\d+$/.test(key)
     ? [...filled, formatWithCommas(Number(key)), `${key}.0`, `${key}.00`]
     : [key, key.replace(/(?=\d)/, ' ')]
-  const arabic = [plainNumber(number), ...others]
+  const arabic = [normaliseIdentifierNumber(number), ...others]
   return [...new Set([number, ...arabic, ...arabic.map(thaiDigits)])]
 }

@@ -5,7 +5,7 @@ import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
 import type {Day} from '#thai'
 import {agencyColumn} from '../list-columns.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
-import {occupancies} from './position.ts'
+import {positionOccupancyStatuses} from './position.ts'
 import {levelsByPositionType, type PositionLevel, positionTypes} from './position-level.ts'
 import {formatPositionTypeAndLevels, resolvePositionOccupancy} from './position-list.page.ts'
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
@@ -70,8 +70,9 @@ export const positionsSource = (
       name: 'state',
       label: t('position.stateLabel'),
       value: resolvePositionOccupancy,
-      valueLabel: (state) => (occupancies.some((each) => each === state) ? t(`position.state.${state}`) : state),
-      order: occupancies,
+      valueLabel: (state) =>
+        positionOccupancyStatuses.some((each) => each === state) ? t(`position.state.${state}`) : state,
+      order: positionOccupancyStatuses,
     },
     {name: 'holder', label: t('position.holder'), value: holderName, sortOnly: true},
     {name: 'vacantSince', label: t('position.vacantSinceLabel'), kind: 'day', value: ({since}) => since},

@@ -1,6 +1,6 @@
 import {type ExpressionBuilder, sql} from 'kysely'
 import {type Ability, cachedRows, columnContains, type Database, type Reader, visible} from '#core'
-import {inThaiOrder, searchText, stripThousandsSeparators} from '#thai'
+import {buildNormalisedSearchText, compareThaiText, stripThousandsSeparators} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import type {KeysetCursor, PositionFilter} from './position-list.ts'
 
@@ -8,7 +8,7 @@ import type {KeysetCursor, PositionFilter} from './position-list.ts'
 export type PositionListQuery = {filter: PositionFilter; units: string[] | null}
 
 /** Builds the SQL condition that a serving official holds the position. */
-export const isPositionOccupied = (where: ExpressionBuilder<Database, 'position'>) =>
+export const positionOccupiedCondition = (where: ExpressionBuilder<Database, 'position'>) =>
   where.exists(
     where
       .selectFrom('official')
@@ -32,12 +32,12 @@ function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only},
     query = query.where((where) =>
       where.or([where('position.levelLow', '=', level), where('position.levelHigh', '=', level)]),
     )
-  if (state === 'occupied') query = query.where(isPositionOccupied)
+  if (state === 'occupied') query = query.where(positionOccupiedCondition)
   if (state === 'vacant' || state === 'frozen')
     query = query
-      .where((where) => where.not(isPositionOccupied(where)))
+      .where((where) => where.not(positionOccupiedCondition(where)))
       .where('position.frozen', '=', state === 'frozen' ? 1 : 0)
-  const sought = searchText(stripThousandsSeparators(text))
+  const sought = buildNormalisedSearchText(stripThousandsSeparators(text))
   return sought === '' ? query : query.where(({ref}) => columnContains(ref('position.searchText'), sought))
 }
 
@@ -81,5 +81,5 @@ export async function listPositionMinistries(db: Reader, ability: Ability): Prom
     .distinct()
     .where(visible(ability, 'read', 'Position', 'position'))
     .execute()
-  return rows.map(({ministry}) => ministry).sort(inThaiOrder)
+  return rows.map(({ministry}) => ministry).sort(compareThaiText)
 }

@@ -2,7 +2,7 @@
 
 import type {OfficialListParams} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
-import {occupancies} from './position.ts'
+import {positionOccupancyStatuses} from './position.ts'
 import {positionLevels, positionTypes} from './position-level.ts'
 
 export const positionListPageSize = 50
@@ -15,7 +15,7 @@ export const positionFilterChoices = {
   kind: personnelTypes,
   type: positionTypes,
   level: positionLevels,
-  state: occupancies,
+  state: positionOccupancyStatuses,
 } as const
 export type PositionFilterName = keyof typeof positionFilterChoices
 export const positionFilterNames = Object.keys(positionFilterChoices) as PositionFilterName[]

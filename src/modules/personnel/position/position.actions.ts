@@ -2,8 +2,8 @@ import {assertUnchanged, can, hasChangedFields, isDuplicateKeyError, type Tx} fr
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
 import type {LatestChangeInput} from '../latest-change.ts'
-import {visibleUnit} from '../unit/unit.store.ts'
-import type {PositionChange, PositionFreeze, PositionInput} from './position.fields.ts'
+import {findVisibleUnit} from '../unit/unit.store.ts'
+import type {PositionChange, PositionInput, PositionStatusChangeInput} from './position.fields.ts'
 import {
   insertInitialPositionStates,
   insertPositionState,
@@ -15,10 +15,10 @@ import {
   supersedePositionState,
 } from './position.store.ts'
 import {
+  buildNewPositionRow,
   derivePositionColumns,
   type NewPosition,
   pickPositionColumns,
-  positionRow,
   validatePositionChangeDate,
 } from './position.ts'
 import {listPositionsByNumber} from './position-link.store.ts'
@@ -40,7 +40,7 @@ export async function createPosition(tx: Tx, {since, ...input}: PositionInput & 
     since && validatePositionChangeDate(since, null, tx.today),
   ]
   assertNoProblems([...wrong, await numberProblem(tx, input, null)])
-  const [id] = await rejectDuplicateNumber(addPositions(tx, [positionRow(input, tx.now)], since))
+  const [id] = await rejectDuplicateNumber(addPositions(tx, [buildNewPositionRow(input, tx.now)], since))
   return String(id)
 }
 
@@ -65,7 +65,7 @@ async function numberProblem(
  */
 async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored) return []
-  const unit = await visibleUnit(tx.db, tx.ability, unitId)
+  const unit = await findVisibleUnit(tx.db, tx.ability, unitId)
   if (!unit) return [{field: 'unitId', message: {key: 'form.choiceUnknown'}}]
   if (!can(tx.ability, 'edit', 'Position', {unitId}))
     return [{field: 'unitId', message: {key: 'official.form.outOfReach', values: {unit: unit.name}}}]
@@ -104,17 +104,21 @@ export async function changePosition(tx: Tx, id: string, change: PositionChange)
   await linkPositionHolders(tx.db, [next.number])
 }
 
-export const freezePosition = (tx: Tx, id: string, input: PositionFreeze) => setFrozen(tx, id, 1, input)
-export const releasePosition = (tx: Tx, id: string, input: PositionFreeze) => setFrozen(tx, id, 0, input)
+export const freezePosition = (tx: Tx, id: string, input: PositionStatusChangeInput) => setFrozen(tx, id, 1, input)
+export const unfreezePosition = (tx: Tx, id: string, input: PositionStatusChangeInput) => setFrozen(tx, id, 0, input)
 
-async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, version}: PositionFreeze) {
+async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, version}: PositionStatusChangeInput) {
   const row = await lockForUpdate(tx, id, version)
   if (row.frozen === frozen) throw conflict(frozen ? 'position.problem.frozenAlready' : 'position.problem.notFrozen')
   await saveState(tx, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
 }
 
 /** Abolishes a post on a day. @throws Refusal conflict when somebody holds it, or has or will have it after that day */
-export async function abolishPosition(tx: Tx, id: string, {since, reason, version}: PositionFreeze): Promise<void> {
+export async function abolishPosition(
+  tx: Tx,
+  id: string,
+  {since, reason, version}: PositionStatusChangeInput,
+): Promise<void> {
   const row = await lockForUpdate(tx, id, version)
   await assertVacant(tx, id, since)
   await saveState(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})

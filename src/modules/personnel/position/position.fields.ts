@@ -1,10 +1,10 @@
 import type {Problem} from '#lib'
 import {field, type Input, plainOptions, type VersionedInput} from '#web'
-import {choice, numberText, optionalChoice, problemAt} from '#web/fields'
+import {buildFieldError, choice, optionalChoice, requiredIdentifierNumber} from '#web/fields'
 import {changeOrCorrectionOptions} from '../fields.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {administrations} from './position.ts'
-import {levelBelongsTo, levelRank, positionLevels, positionTypes} from './position-level.ts'
+import {isLevelOfPositionType, levelRank, positionLevels, positionTypes} from './position-level.ts'
 
 const oneOf = <V extends string>(values: readonly V[], extras: {help?: true} = {}) =>
   field.custom(
@@ -14,7 +14,7 @@ const oneOf = <V extends string>(values: readonly V[], extras: {help?: true} = {
 
 const positionFields = {
   kind: field.custom({kind: 'radios', options: plainOptions(personnelTypes)}, choice(personnelTypes)),
-  number: field.parsedBy(field.text(60, {width: 'medium'}), numberText(60)),
+  number: field.withSchema(field.text(60, {width: 'medium'}), requiredIdentifierNumber(60)),
   title: field.text(255),
   positionType: oneOf(positionTypes, {help: true}),
   levelLow: oneOf(positionLevels),
@@ -57,7 +57,7 @@ export const positionStatusChangeFields = {since: field.date({label: 'position.s
 
 export type PositionInput = Input<typeof positionFields>
 export type PositionChange = VersionedInput<typeof positionChangeFields>
-export type PositionFreeze = VersionedInput<typeof positionStatusChangeFields>
+export type PositionStatusChangeInput = VersionedInput<typeof positionStatusChangeFields>
 
 /**
  * Validates a position's type and levels against the Civil Service Act 2551, s.45 and s.46. A range must run from the
@@ -67,12 +67,16 @@ export function validatePositionLevels(input: Partial<PositionInput>): Problem[]
   const {kind, positionType: type, levelLow: low, levelHigh: high} = input
   if (kind === undefined || type === undefined) return []
   if (kind !== civilServant)
-    return type || low || high ? [problemAt('positionType', 'position.problem.noLevels', {kind})] : []
-  if (type === null) return [problemAt('positionType', 'form.choiceRequired')]
+    return type || low || high ? [buildFieldError('positionType', 'position.problem.noLevels', {kind})] : []
+  if (type === null) return [buildFieldError('positionType', 'form.choiceRequired')]
   const problems = (['levelLow', 'levelHigh'] as const).flatMap((name) => {
     const level = input[name]
-    return level && !levelBelongsTo(level, type) ? [problemAt(name, 'position.problem.otherType', {level, type})] : []
+    return level && !isLevelOfPositionType(level, type)
+      ? [buildFieldError(name, 'position.problem.otherType', {level, type})]
+      : []
   })
   if (problems.length > 0 || !low || !high) return problems
-  return levelRank(type, low) > levelRank(type, high) ? [problemAt('levelHigh', 'position.problem.rangeBackward')] : []
+  return levelRank(type, low) > levelRank(type, high)
+    ? [buildFieldError('levelHigh', 'position.problem.rangeBackward')]
+    : []
 }

@@ -1,5 +1,5 @@
 import {type Caller, can, type Deps, type Translate, translator} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
 import {fact, type PageReader, type Panel, pageHead} from '#web'
 import {listOfficialEntries} from '../entry/entry.store.ts'
@@ -8,8 +8,13 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {unitsPath} from '../unit/unit.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {governorActs, governorPower, governorPowerForLevelRange, governorPowerReasonKey} from './governor-power.ts'
-import {type PositionHolding, vacantSince} from './occupancy.ts'
+import {
+  getGovernorAuthority,
+  getGovernorAuthorityForLevelRange,
+  getGovernorAuthorityReasonKey,
+  governorAuthorityAreas,
+} from './governor-power.ts'
+import {findVacancyStartDate, type PositionHolding} from './occupancy.ts'
 import {positions} from './position.store.ts'
 import {formatLevelRange, positionPath, positionsPath} from './position.ts'
 import {formatWorksElsewhereNote, occupancyBadge, resolvePositionOccupancy} from './position-list.page.ts'
@@ -33,7 +38,7 @@ export function positionPage(read: PositionPageData, {ability, lang, today, t}: 
   const {row, holders, holdings, directory, states, history} = read
   const path = positionPath(row.id)
   const canEdit = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
-  const since = vacantSince(holdings, today)
+  const since = findVacancyStartDate(holdings, today)
   const link = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${path}/${verb}`, icon})
   return {
     ...pageHead(`${row.number} ${row.title}`, {label: t('position.many'), href: positionsPath}),
@@ -77,7 +82,7 @@ export function positionPage(read: PositionPageData, {ability, lang, today, t}: 
       by: state.recordedByName,
     })),
     mistake: states[0]?.validFrom && can(ability, 'edit', 'Position', row) ? `${path}/mistake` : null,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -140,8 +145,8 @@ function describeStateChanges(
  */
 function describeGovernorPower(row: PositionTable, holders: PositionHolder[], t: Translate) {
   const level = holders[0]?.official?.positionLevel ?? null
-  const power = level === null ? governorPowerForLevelRange(row) : governorPower({...row, level})
-  return governorActs.map((act) =>
+  const power = level === null ? getGovernorAuthorityForLevelRange(row) : getGovernorAuthority({...row, level})
+  return governorAuthorityAreas.map((act) =>
     fact(t(`position.governor.${act}`), t(`position.power.${power?.[act] ?? 'unknown'}`)),
   )
 }
@@ -168,8 +173,8 @@ export async function officialPositionPanel(
     level: row.positionLevel,
     administration,
   }
-  const power = governorPower(params)
-  const acts = governorActs.map((act) =>
+  const power = getGovernorAuthority(params)
+  const acts = governorAuthorityAreas.map((act) =>
     fact(t(`position.governor.${act}`), t(`position.power.${power?.[act] ?? 'unknown'}`)),
   )
   const elsewhere = post && post.unitId !== row.unitId ? {post: unitOf(post.unitId), work: unitOf(row.unitId)} : null
@@ -178,7 +183,7 @@ export async function officialPositionPanel(
     unlinked:
       post || row.positionNumber === null ? null : t('position.ofOfficial.unlinked', {number: row.positionNumber}),
     elsewhere: elsewhere && t('position.ofOfficial.elsewhere', elsewhere),
-    ground: t(`position.ground.${governorPowerReasonKey(params)}`),
+    ground: t(`position.ground.${getGovernorAuthorityReasonKey(params)}`),
     acts,
   }
   return [{view: 'personnel/position/_of-official', model, tab: 'orders'}]

@@ -1,8 +1,8 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {loadTimeline} from '#services/history'
-import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
+import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -15,17 +15,22 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {problemAt} from '#web/fields'
-import {checkLatestChange, describeLatestChange, latestChangeFields} from '../latest-change.ts'
+import {buildFieldError} from '#web/fields'
+import {describeLatestChange, latestChangeCorrectionFields, validateLatestChangeCorrection} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
-import {resolveExportUnitId, type UnitDirectory, unitDirectory, unitExportEvent} from '../unit/unit-directory.ts'
+import {
+  createUnitExportEventBuilder,
+  resolveExportUnitId,
+  type UnitDirectory,
+  unitDirectory,
+} from '../unit/unit-directory.ts'
 import {
   abolishPosition,
   changePosition,
   createPosition,
   freezePosition,
   positionChangeCorrection,
-  releasePosition,
+  unfreezePosition,
 } from './position.actions.ts'
 import {
   newPositionFields,
@@ -67,7 +72,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const params = await parsePositionListRequest(deps, query)
   const {filter, directory, asks} = params
   const t = translatorFor(ctx)
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+  async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
     for (let from: KeysetCursor | null = null; ; ) {
       const some: PositionWithHolders[] = await readPositions(deps, caller.ability, asks, {from, limit: batchSize})
       for (const each of some) yield cellsOf(each, directory, t)
@@ -86,7 +91,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   }
   const unitId = resolveExportUnitId(directory, filter.unit)
   const source = positionsSource(deps, caller.ability, params, t)
-  return arrangeSheet(source, {query, lang: ctx.state.lang}, (arranged) => ({
+  return buildSortedOrGroupedExport(source, {query, lang: ctx.state.lang}, (arranged) => ({
     name: t('position.many'),
     sheet: t('position.many'),
     headings: [
@@ -97,11 +102,11 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
     ],
     rows: arranged ? arrangedRows(arranged) : rows(),
     count: null,
-    eventOf: unitExportEvent('personnel.position.exported', unitId),
+    eventOf: createUnitExportEventBuilder('personnel.position.exported', unitId),
   }))
 }
 
-function cellsOf(each: PositionWithHolders, directory: UnitDirectory, t: Translate): WrittenCell[] {
+function cellsOf(each: PositionWithHolders, directory: UnitDirectory, t: Translate): ExportCellValue[] {
   const {row, holders, since} = each
   const cells = columns.map((column) => {
     if (column === 'unitId') return directory.get(row.unitId)?.label ?? ''
@@ -196,15 +201,15 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     values: (row) => row,
     check: (input) => [
       ...validatePositionLevels(input),
-      ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
+      ...(input.manner === 'change' && input.since === null ? [buildFieldError('since', 'form.required')] : []),
     ],
     run: (tx, {id}, input, {version}) => changePosition(tx, id, {...input, version}),
   })
   form('mistake', {
     path: `${positionRoutePath}/mistake`,
     ...correctionForm(deps, positionChangeCorrection),
-    fields: latestChangeFields,
-    check: checkLatestChange,
+    fields: latestChangeCorrectionFields,
+    check: validateLatestChangeCorrection,
     async follows(db, {id}, t) {
       const state = await loadLatestPositionState(db, id)
       return [
@@ -217,7 +222,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   })
   for (const [name, act] of [
     ['freeze', freezePosition],
-    ['release', releasePosition],
+    ['release', unfreezePosition],
     ['abolition', abolishPosition],
   ] as const)
     form(name, {
@@ -237,7 +242,9 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const params = await parsePositionListRequest(deps, query)
   const {filter, directory, asks} = params
   const from = decodeKeysetCursor(query.after)
-  const list = await arrangeList(ctx, positionsSource(deps, ability, params, t), {pageSize: positionListPageSize})
+  const list = await applyListSortAndGrouping(ctx, positionsSource(deps, ability, params, t), {
+    pageSize: positionListPageSize,
+  })
   const shown = list.rows
     ? await withPositionHolders(
         deps,

@@ -16,11 +16,11 @@ import {
   withoutIndex,
 } from '#core'
 import {newId} from '#lib'
-import {type Day, searchText} from '#thai'
+import {buildNormalisedSearchText, type Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {deriveUnitHeadTitle} from './head-title.ts'
 import {
-  isHoldingActiveOn,
+  isPositionHeldOn,
   listPositionHoldings,
   type PositionHolding,
   type PostingRow,
@@ -246,7 +246,7 @@ export async function loadVisibleOfficialNames(db: Reader, ability: Ability, ids
  * A position with its holder on a date, for modules whose records belong to a position rather than a person. `heads`
  * means that the holder heads the unit, so anyone acting for that head also acts in this position.
  */
-export type PostOnDay = {title: string; unitId: string; heads: boolean; officialId: string | null}
+export type PositionWithHolderOnDate = {title: string; unitId: string; heads: boolean; officialId: string | null}
 
 const directing = ['บริหาร', 'อำนวยการ']
 
@@ -259,14 +259,14 @@ export async function loadPositionHoldersOnDate(
   db: Reader,
   ids: readonly string[],
   day: Day,
-): Promise<Map<string, PostOnDay>> {
-  const found = new Map<string, PostOnDay>()
+): Promise<Map<string, PositionWithHolderOnDate>> {
+  const found = new Map<string, PositionWithHolderOnDate>()
   if (ids.length === 0) return found
   const holdings = await loadPositionHoldings(db, [...ids])
   await inBatches([...ids], async (batch) => {
     const rows = await postRows(db, {ids: batch})
     for (const {id, title, unitId, positionType} of rows) {
-      const holder = holdings.get(id)?.findLast((each) => isHoldingActiveOn(each, day))
+      const holder = holdings.get(id)?.findLast((each) => isPositionHeldOn(each, day))
       const heads = directing.includes(positionType ?? '')
       found.set(id, {title, unitId, heads, officialId: holder?.officialId ?? null})
     }
@@ -291,7 +291,7 @@ export const searchPermittedPositions = (
   limit: number,
 ) =>
   selectPermittedPositions(db, ability, action)
-    .where(({ref}) => columnContains(ref('position.searchText'), searchText(text)))
+    .where(({ref}) => columnContains(ref('position.searchText'), buildNormalisedSearchText(text)))
     .orderBy('position.sortKey')
     .orderBy('position.id')
     .limit(sql.lit(limit))

@@ -2,9 +2,9 @@
 
 import type {DefineAbilities} from '#core'
 import type {Problem} from '#lib'
-import {arabicDigits, type Day, searchText, sortKey, stripThousandsSeparators} from '#thai'
-import {problemAt} from '#web/fields'
-import {registrars} from '../abilities.ts'
+import {arabicDigits, buildNormalisedSearchText, type Day, sortKey, stripThousandsSeparators} from '#thai'
+import {buildFieldError} from '#web/fields'
+import {personnelRegisterRoles} from '../abilities.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
 export const positionsPath = '/personnel/positions'
@@ -18,13 +18,13 @@ export const administrations = ['provincial', 'central'] as const
 export type Administration = (typeof administrations)[number]
 
 /** The occupancy statuses of a position. `frozen` means that it is vacant and may not be filled for now. */
-export const occupancies = ['occupied', 'vacant', 'frozen'] as const
-export type Occupancy = (typeof occupancies)[number]
+export const positionOccupancyStatuses = ['occupied', 'vacant', 'frozen'] as const
+export type Occupancy = (typeof positionOccupancyStatuses)[number]
 
 /** Checks that a change to a position starts neither in the future nor before its latest change. */
 export function validatePositionChangeDate(since: Day, latest: Day | null, today: Day): Problem | null {
-  if (since > today) return problemAt('since', 'position.problem.dayAhead', {today})
-  if (latest !== null && since < latest) return problemAt('since', 'position.problem.dayBeforeLast', {latest})
+  if (since > today) return buildFieldError('since', 'position.problem.dayAhead', {today})
+  if (latest !== null && since < latest) return buildFieldError('since', 'position.problem.dayBeforeLast', {latest})
   return null
 }
 
@@ -53,12 +53,12 @@ export const positionNumberSortKey = (number: string): string =>
 export const derivePositionColumns = ({number, title}: Pick<PositionColumns, 'number' | 'title'>) => ({
   numberKey: positionNumberSortKey(number),
   sortKey: sortKey(title, number),
-  searchText: searchText(title, stripThousandsSeparators(number)).slice(0, 255),
+  searchText: buildNormalisedSearchText(title, stripThousandsSeparators(number)).slice(0, 255),
 })
 
 export type NewPosition = Omit<PositionTable, 'id' | 'version'>
 
-export const positionRow = (
+export const buildNewPositionRow = (
   {kind, ...input}: Pick<PositionTable, 'kind'> & Omit<PositionColumns, 'frozen'>,
   now: string,
 ): NewPosition => {
@@ -87,8 +87,8 @@ export const positionAbilities: DefineAbilities = ({actor, allow, has, units}) =
     allow(['read', 'edit'], 'Position')
     return allow('read', 'PositionImport')
   }
-  if (has(...registrars)) {
-    allow(['read', 'edit'], 'Position', {unitId: {$in: units(...registrars)}})
+  if (has(...personnelRegisterRoles)) {
+    allow(['read', 'edit'], 'Position', {unitId: {$in: units(...personnelRegisterRoles)}})
     if (actor.accountId) allow('read', 'PositionImport', {accountId: actor.accountId})
   }
   if (has(...readers)) allow('read', 'Position', {unitId: {$in: units(...readers)}})

@@ -2,7 +2,7 @@
 import {lockRow, type Tx, type Writer} from '#core'
 import type {Problem} from '#lib'
 import {type Day, fullName} from '#thai'
-import {isHoldingActiveOn, type PositionHolding} from './occupancy.ts'
+import {isPositionHeldOn, type PositionHolding} from './occupancy.ts'
 import {loadPositionHoldings, loadVisibleOfficialNames} from './position.store.ts'
 import {loadPositionCandidates, pickMatchingPosition} from './position-link.store.ts'
 import type {PositionReference} from './position-link.ts'
@@ -42,7 +42,7 @@ const problem = (why: string, values?: Record<string, string>): Problem => ({
  * unknown, only the current holder conflicts.
  */
 const conflictsWithPosting = (each: PositionHolding, since: Day | null, today: Day): boolean =>
-  since === null ? isHoldingActiveOn(each, today) : each.to === null || each.to > since
+  since === null ? isPositionHeldOn(each, today) : each.to === null || each.to > since
 
 /** Locks the post, so that two people cannot fill it at the same time. */
 const lockForUpdate = (db: Writer, id: string) =>

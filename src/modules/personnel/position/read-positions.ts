@@ -2,9 +2,9 @@
 
 import type {Ability, Deps} from '#core'
 import {pluckIds} from '#lib'
-import {type OfficialListParams, unitsWithin} from '../official/list/list.ts'
+import {listUnitAndSubunitIds, type OfficialListParams} from '../official/list/list.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {vacantSince} from './occupancy.ts'
+import {findVacancyStartDate} from './occupancy.ts'
 import {loadCurrentPositionHolders, loadPositionHoldings} from './position.store.ts'
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type KeysetCursor, type PositionFilter, readPositionFilter} from './position-list.ts'
@@ -20,7 +20,7 @@ export type PositionsParams = {filter: PositionFilter; directory: UnitDirectory;
 export async function parsePositionListRequest(deps: Deps, query: OfficialListParams): Promise<PositionsParams> {
   const filter = readPositionFilter(query)
   const directory = await unitDirectory(deps.db)
-  const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   return {filter, directory, asks: {filter, units}}
 }
 
@@ -46,6 +46,6 @@ export async function withPositionHolders(
   return rows.map((row) => ({
     row,
     holders: holders.get(row.id) ?? [],
-    since: vacantSince(holdings.get(row.id) ?? [], today),
+    since: findVacancyStartDate(holdings.get(row.id) ?? [], today),
   }))
 }

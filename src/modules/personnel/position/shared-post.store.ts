@@ -43,7 +43,7 @@ const holders = (db: Reader) =>
 export const listPositionNumberHolders = (db: Reader, unitIds: string[]) =>
   holders(db).where('positionNumber', 'is not', null).where(homeUnit, 'in', unitIds).execute()
 
-export async function isPostShared(
+export async function isPositionNumberShared(
   db: Reader,
   official: {positionNumber: string | null; nationalIdIndex: string},
 ): Promise<boolean> {

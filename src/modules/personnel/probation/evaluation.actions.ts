@@ -1,11 +1,11 @@
 import {assertUnchanged, type Tx} from '#core'
 import {invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import type {Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {assertCanCorrectOfficial} from '../official/official.actions.ts'
 import {diffOfficialFields} from '../official/official-correction.ts'
 import {lockVisibleOfficial, updateOfficial} from '../official/official-file.store.ts'
-import {archiveCircumstances} from '../official/rule-subject/rule-subject.past.store.ts'
+import {archiveProbationAndAbsence} from '../official/rule-subject/rule-subject.past.store.ts'
 import {probationEvaluationRows, readProbationEvaluations} from './evaluation.store.ts'
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
@@ -37,14 +37,14 @@ function validateEvaluation(
   today: Day,
 ): Problem[] {
   const {probation, number, stored} = choice
-  const problems = stored?.evaluatedOn && !reason ? [problemAt('reason', 'form.required')] : []
-  if (remove) return stored?.evaluatedOn ? problems : [problemAt('remove', 'probationEvaluation.problem.undated')]
-  if (!evaluatedOn) return [problemAt('evaluatedOn', 'form.required'), ...problems]
+  const problems = stored?.evaluatedOn && !reason ? [buildFieldError('reason', 'form.required')] : []
+  if (remove) return stored?.evaluatedOn ? problems : [buildFieldError('remove', 'probationEvaluation.problem.undated')]
+  if (!evaluatedOn) return [buildFieldError('evaluatedOn', 'form.required'), ...problems]
   const dates = probation.evaluations.map((evaluation) => evaluation.evaluatedOn)
   const from = dates.slice(0, number - 1).findLast(Boolean) ?? probation.since
   const to = dates.slice(number).find(Boolean) ?? today
   if (from <= evaluatedOn && evaluatedOn <= to) return problems
-  return [problemAt('evaluatedOn', 'probationEvaluation.problem.outside', {from, to}), ...problems]
+  return [buildFieldError('evaluatedOn', 'probationEvaluation.problem.outside', {from, to}), ...problems]
 }
 
 /**
@@ -72,7 +72,7 @@ export async function saveProbationEvaluation(
   if (probation.ownsCounter && number >= probation.evaluations.length)
     changed.probationEvaluations = evaluatedOn ? number : number - 1
   await updateOfficial(tx.db, row, changed)
-  await archiveCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
+  await archiveProbationAndAbsence(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
 
   const existing = (await readProbationEvaluations(tx.db, [officialId])).find(
     (evaluation) => evaluation.probationSince === probation.since && evaluation.number === number,

@@ -1,16 +1,16 @@
 import type {Deps, Translate} from '#core'
-import type {LawNumbers} from '#core/rules'
+import type {RuleParametersAndEvaluator} from '#core/rules'
 import {orNotFound} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes} from '#web'
 import {assertCanCorrectOfficial} from '../official/official.actions.ts'
 import {officialPath} from '../official/official.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial} from '../official/official-file.store.ts'
 import {type EvaluationChoice, listProbationEvaluationChoices, saveProbationEvaluation} from './evaluation.actions.ts'
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
 import {probationStageKey} from './occurrences.ts'
-import {countRequiredEvaluations, evaluationStages, probationEvaluationPath, probationLaw} from './probation.ts'
+import {countRequiredEvaluations, evaluationStages, loadProbationRules, probationEvaluationPath} from './probation.ts'
 
 const fields = {
   evaluation: field.reference(),
@@ -28,7 +28,7 @@ function choiceLabel({number, stored, probation: {since}}: EvaluationChoice, t: 
  * Preselects the evaluation required by the probation stage `key` from a compliance result, or otherwise the next
  * evaluation.
  */
-function suggestEvaluation(probations: readonly Probation[], law: LawNumbers, key: string | undefined) {
+function suggestEvaluation(probations: readonly Probation[], law: RuleParametersAndEvaluator, key: string | undefined) {
   const [ofStage] = probations.flatMap((probation, index) => {
     const extensions = evaluationStages.findIndex((stage) => probationStageKey(index, stage) === key)
     const required = countRequiredEvaluations(law, probation.since) + extensions
@@ -43,7 +43,7 @@ export function probationEvaluationRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'probationEvaluation'})('record', {
     path: probationEvaluationPath(':id'),
     async load(ctx: Ctx) {
-      const row = orNotFound(await visibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
+      const row = orNotFound(await findVisibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
       assertCanCorrectOfficial(ctx.state.caller, row)
       return {...row, probations: (await readProbations(deps.db, [row])).get(row.id) ?? []}
     },
@@ -57,7 +57,7 @@ export function probationEvaluationRoutes(router: Routes, deps: Deps): void {
       },
     }),
     suggest: async ({probations}, ctx) =>
-      suggestEvaluation(probations, (await probationLaw(deps)).all, parseQueryParams(ctx).stage),
+      suggestEvaluation(probations, (await loadProbationRules(deps)).all, parseQueryParams(ctx).stage),
     version: ({version}) => version,
     page: (row, t) => ({
       above: [{label: fullName(row), href: officialPath(row.id)}],

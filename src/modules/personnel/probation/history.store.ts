@@ -1,6 +1,6 @@
 import {type Reader, type RecordedEvent, readInBatches} from '#core'
 import {pluckIds} from '#lib'
-import {pastCircumstances} from '../official/rule-subject/rule-subject.past.store.ts'
+import {loadProbationAndAbsenceHistory} from '../official/rule-subject/rule-subject.past.store.ts'
 import {readProbationEvaluations} from './evaluation.store.ts'
 import {listProbations, type Probation, type Probationer} from './history.ts'
 
@@ -9,7 +9,7 @@ const resultActions = ['probation-passed', 'probation-failed'] as const
 /** Reads the running and ended probations of some officials, without checking any permission. */
 export async function readProbations(db: Reader, rows: readonly Probationer[]): Promise<Map<string, Probation[]>> {
   const ids = pluckIds(rows)
-  const past = await pastCircumstances(db, ids)
+  const past = await loadProbationAndAbsenceHistory(db, ids)
   const dated = Map.groupBy(await readProbationEvaluations(db, ids), ({officialId}) => officialId)
   const orders = Map.groupBy(await readResultOrders(db, ids), ({officialId}) => officialId)
   return new Map(

@@ -3,7 +3,7 @@
 import {readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
-import type {CircumstancePastTable, OfficialTable, ProbationEvaluationTable} from '../tables.ts'
+import type {OfficialTable, ProbationAndAbsenceHistoryTable, ProbationEvaluationTable} from '../tables.ts'
 import type {ProbationProgress} from './probation.ts'
 
 export type Probationer = ProbationProgress & Pick<OfficialTable, 'id' | 'createdAt' | 'changedAt'>
@@ -35,7 +35,7 @@ export type Probation = {
  */
 export function listProbations(
   row: Probationer,
-  past: readonly CircumstancePastTable[],
+  past: readonly ProbationAndAbsenceHistoryTable[],
   dated: readonly ProbationEvaluationTable[],
   orders: readonly ResultOrder[],
 ): Probation[] {
@@ -74,7 +74,12 @@ export function listProbations(
  * Finds the earliest date on which the personnel file's evaluation count is known to have included a given probation
  * evaluation.
  */
-function firstCountedOn(row: Probationer, past: readonly CircumstancePastTable[], since: Day, number: number): Day {
+function firstCountedOn(
+  row: Probationer,
+  past: readonly ProbationAndAbsenceHistoryTable[],
+  since: Day,
+  number: number,
+): Day {
   const states = [...past, row]
   const last = states.findLastIndex(({onProbationSince}) => onProbationSince === since)
   // Each version of the probation data starts when the previous version was archived. Ignore any period after which the

@@ -1,6 +1,6 @@
 // Lists the deadlines in an official's probation (each evaluation, and the order on the result), so that the compliance
 // rule checks each deadline separately.
-import type {Facts, LawNumbers, Occurrence} from '#core/rules'
+import type {Facts, Occurrence, RuleParametersAndEvaluator} from '#core/rules'
 import type {Day} from '#thai'
 import type {Probation, ProbationEvaluation} from './history.ts'
 import {countRequiredEvaluations, evaluationStages} from './probation.ts'
@@ -35,9 +35,9 @@ function evaluationFacts(evaluation: ProbationEvaluation | undefined, hasPassed:
  * Lists the evaluations and result orders that an official's probations require. `leftOn` is the date on which the
  * official left the service.
  */
-export const probationOccurrences = (
+export const listProbationStepsToCheck = (
   probations: readonly Probation[],
-  law: LawNumbers,
+  law: RuleParametersAndEvaluator,
   leftOn: Day | null,
 ): Occurrence[] =>
   probations.flatMap(({since, extensions, evaluations, decidedOn, hasPassed, closedOn}, index) => {

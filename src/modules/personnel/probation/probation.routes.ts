@@ -1,12 +1,12 @@
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {isUnconfirmedCertainty} from '#core/rules'
 import {notFound, pluckIds} from '#lib'
-import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
+import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type Sheet} from '#services/lists'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
 import {type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
-import {officialExportEvent} from '../official/list/list.export.ts'
-import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
+import {createOfficialExportEventBuilder} from '../official/list/list.export.ts'
+import {listUnitAndSubunitIds, officialListPageSize} from '../official/list/list.ts'
 import {formatPositionName, officialPath, officialsPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial, type PendingOrdersByOfficial} from '../order/list/list.store.ts'
 import {newOrderForOfficialPath, orderPath} from '../order/order.ts'
@@ -15,12 +15,12 @@ import {type ProbationListItem, probationsSource} from './probation.source.ts'
 import {listProbationers, type ProbationRow} from './probation.store.ts'
 import {
   calculateProbationSchedule,
+  loadProbationRules,
   type ProbationFilter,
   type ProbationLaw,
   type ProbationTab,
   probationEvaluationPath,
   probationFilterToParams,
-  probationLaw,
   probationsPath,
   probationTabs,
   readProbationFilter,
@@ -193,7 +193,7 @@ const describeLaw = ({law: {firstMonths, all}, t}: PageContext) => ({
 /** The probation calendar as a workbook, limited to what the reader may export. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {all, filter, source, readingOf} = await readAll(ctx, deps, 'export')
-  return arrangeSheet(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, async (arranged) => {
+  return buildSortedOrGroupedExport(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, async (arranged) => {
     const rows = arranged ?? filterByTab(all, filter.tab)
     return probationsSheet(rows, await readingOf(rows))
   })
@@ -236,7 +236,7 @@ function probationsSheet(rows: readonly ProbationListItem[], reading: PageContex
       }
     })(),
     count: rows.length,
-    eventOf: officialExportEvent(ability, filter.unit, directory),
+    eventOf: createOfficialExportEventBuilder(ability, filter.unit, directory),
   }
 }
 
@@ -258,8 +258,8 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
   if (!canSome(ability, may, 'Official')) throw notFound()
   const filter = readProbationFilter(parseQueryParams(ctx))
   const directory = await unitDirectory(db)
-  const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
-  const law = await probationLaw(deps)
+  const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
+  const law = await loadProbationRules(deps)
   const today = deps.clock.today()
   const all = buildSortedProbations(await listProbationers(db, ability, {units, may}), law, today)
   const readingOf = async (rows: readonly ProbationListItem[]): Promise<PageContext> => {
@@ -273,7 +273,7 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
 
 async function pageOf(ctx: Ctx, deps: Deps) {
   const {all, filter, source, readingOf} = await readAll(ctx, deps, 'read')
-  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
+  const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
   const after = decodeDateCursor(parseQueryParams(ctx).after ?? '')
   const rest = filterByTab(all, filter.tab).filter((row) => after === null || compareByDueDate(after, row) < 0)
   const rows = list.rows ?? rest.slice(0, officialListPageSize)

@@ -31,7 +31,7 @@ const countByProgress = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =
 )
 
 /** Counts the officials on probation, grouped by start date, number of evaluations and extensions. */
-export const probationCounts = (db: Reader, ability: Ability) =>
+export const countProbationersByProgress = (db: Reader, ability: Ability) =>
   countByProgress(db, {rows: visibleProbationers(ability)})
 
 const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; days: readonly string[]}) =>

@@ -1,17 +1,17 @@
 import {type Ability, canSome, type Reader} from '#core'
 import {pluckIds, sumCounts} from '#lib'
 import {literalMessage} from '#services/briefing'
-import {countTask, maxTaskItems, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, maxTaskItems, type ReadTasks, type Task} from '#services/tasks'
 import {type Day, fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
-import {listProbationersByStartDate, probationCounts} from './probation.store.ts'
+import {countProbationersByProgress, listProbationersByStartDate} from './probation.store.ts'
 import {
   calculateProbationSchedule,
+  loadProbationRules,
   type ProbationProgress,
   type ProbationTab,
   probationEvaluationPath,
-  probationLaw,
   probationsPath,
   resolveProbationStatus,
 } from './probation.ts'
@@ -25,7 +25,7 @@ type Group = {count: number; dueOn: Day | null; named: {id: string; name: string
 /** The overdue evaluations, and the officials who have had every evaluation and wait for the order with the result. */
 export const probationTasks: ReadTasks = async (deps, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
-  const [counts, law] = await Promise.all([probationCounts(deps.db, ability), probationLaw(deps)])
+  const [counts, law] = await Promise.all([countProbationersByProgress(deps.db, ability), loadProbationRules(deps)])
   async function readGroup(status: ProbationTab): Promise<Group> {
     const select = <Row extends ProbationProgress>(rows: Row[]) =>
       rows
@@ -63,7 +63,7 @@ function evaluationTasks({count, dueOn, named}: Group): Task[] {
 async function resultOrderTasks(db: Reader, ability: Ability, {count, named}: Group): Promise<Task[]> {
   const key = 'personnel.tile.probationOrder'
   const list = `${probationsPath}?tab=evaluated`
-  if (named.length === 0) return countTask(key, count, list)
+  if (named.length === 0) return buildSummaryTask(key, count, list)
   const orders = await findPendingOrdersByOfficial(db, ability, pluckIds(named), [
     'probation-passed',
     'probation-failed',

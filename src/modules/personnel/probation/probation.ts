@@ -2,7 +2,7 @@
 // order with the result.
 
 import type {Deps} from '#core'
-import type {LawNumbers} from '#core/rules'
+import type {RuleParametersAndEvaluator} from '#core/rules'
 import {readSetting} from '#services/settings'
 import {addMonths, type Day} from '#thai'
 import type {OfficialListParams} from '../official/list/list.ts'
@@ -12,7 +12,7 @@ export const probationsPath = `${officialsPath}/probations`
 export const probationEvaluationPath = (officialId: string): string =>
   `${officialPath(officialId)}/probation-evaluation`
 
-export const probationRule = 'civil-service/probation-evaluated'
+export const probationRuleId = 'civil-service/probation-evaluated'
 
 /** The probation itself and each extension end with an evaluation. */
 export const evaluationStages = ['initial', 'extension', 'second-extension'] as const
@@ -38,24 +38,24 @@ export const probationFilterToParams = ({tab, unit}: ProbationFilter, without = 
  * The parameters for probation due dates. `all` holds the legal rule on completing the evaluations, and `firstMonths`
  * is the office's setting for the months until the first evaluation.
  */
-export type ProbationLaw = {firstMonths: number; all: LawNumbers}
+export type ProbationLaw = {firstMonths: number; all: RuleParametersAndEvaluator}
 
-export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise<LawNumbers> {
+export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise<RuleParametersAndEvaluator> {
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no module knows the law')
   return ask(deps, ruleId)
 }
 
-export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
+export async function loadProbationRules(deps: Deps): Promise<ProbationLaw> {
   const [firstMonths, all] = await Promise.all([
     readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
-    loadPersonnelRuleParameters(deps, probationRule),
+    loadPersonnelRuleParameters(deps, probationRuleId),
   ])
   return {firstMonths, all}
 }
 
 /** Returns the number of evaluations that the law required on `day`, the start date of the probation. */
-export function countRequiredEvaluations({periods}: LawNumbers, day: Day): number {
+export function countRequiredEvaluations({periods}: RuleParametersAndEvaluator, day: Day): number {
   const period = periods.findLast(({from}) => from <= day) ?? periods[0]
   return Number(period?.parameters.evaluations)
 }

@@ -3,12 +3,17 @@
 import {type Deps, translator} from '#core'
 import {orNotFound} from '#lib'
 import {addDays, type Day, fiscalYearOf, formatDay, formatNumber} from '#thai'
-import {calculateLeaveBalance, calculateVacationEntitlement, vacationLeft} from '../leave/balance.ts'
+import {calculateLeaveBalance, calculateVacationEntitlement, calculateYearEndVacationLeft} from '../leave/balance.ts'
 import {type LeaveLaw, loadLeaveLaw} from '../leave/law.ts'
 import {listFiscalHalfYears} from '../leave/leave.ts'
-import {calculateLeaveYearFigures, formatLeaveFigure, halfYearColumns, leaveYearColumns} from '../leave/people.page.ts'
+import {
+  calculateLeaveYearFigures,
+  formatLeaveFigure,
+  halfYearLeaveColumns,
+  leaveYearColumns,
+} from '../leave/people.page.ts'
 import {loadLeavePeople} from '../leave/person.store.ts'
-import {calculatePersonHalfYearLeave, type LeavePerson, leavesInYear} from '../leave/person.ts'
+import {calculatePersonHalfYearLeave, type LeavePerson, listLeaveInFiscalYear} from '../leave/person.ts'
 import {findOngoingServiceBreak} from '../official/tenure/index.ts'
 import type {PersonnelFileOrder} from '../order/list/list.official.ts'
 import {formatOrderNumber} from '../order/order.ts'
@@ -49,7 +54,7 @@ export async function buildMoveOutSection(deps: Deps, id: string, orders: readon
  * incomplete.
  */
 function vacationText(person: LeavePerson, year: number, law: LeaveLaw): string {
-  const {min, max} = vacationLeft(person, year, law)
+  const {min, max} = calculateYearEndVacationLeft(person, year, law)
   if (min === max) return formatNumber(min)
   const {left, days, isWhole} = calculateLeaveBalance(person, 'vacation', year, law)
   const doubts = [max === Infinity && t('leave.left.unrecorded', {days}), !isWhole && t('leave.left.atLeast')]
@@ -71,7 +76,7 @@ function leaveUntil(all: LeavePerson, lastDay: Day, law: LeaveLaw) {
     name === 'left' ? vacationText(person, year, law) : formatLeaveFigure(ofYear, name, t)
   const carried =
     fiscalYearOf(addDays(lastDay, 1)) > year ? calculateVacationEntitlement(person, year + 1, law).carried : null
-  const open = leavesInYear(all, year).filter(({state, toDay}) => state !== 'approved' || toDay > lastDay)
+  const open = listLeaveInFiscalYear(all, year).filter(({state, toDay}) => state !== 'approved' || toDay > lastDay)
   const halves = listFiscalHalfYears(year).filter(({from}) => from <= lastDay)
   return [
     {
@@ -91,7 +96,9 @@ function leaveUntil(all: LeavePerson, lastDay: Day, law: LeaveLaw) {
       const figures = calculatePersonHalfYearLeave(person, half, law.calendar)
       return {
         heading: t('official.move.half', {from: half.from, to: half.to < lastDay ? half.to : lastDay}),
-        facts: halfYearColumns.map((name) => fact(`leaveTotal.column.${name}`, formatLeaveFigure(figures, name, t))),
+        facts: halfYearLeaveColumns.map((name) =>
+          fact(`leaveTotal.column.${name}`, formatLeaveFigure(figures, name, t)),
+        ),
       }
     }),
   ]

@@ -12,7 +12,7 @@ import {type OfficialFile, readMaskedNationalId, recordPersonnelFileView} from '
 import {buildPastOfficial, filterDatedRowsAsOf} from '../official/moment/moment.file.ts'
 import {parseMomentParams} from '../official/moment/moment.page.ts'
 import {formatPositionName, officialPath} from '../official/official.ts'
-import {loadOfficialDatedRows, visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial, loadOfficialDatedRows} from '../official/official-file.store.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
 import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
 import {findOngoingServiceBreak, listServiceBreaksFromFile} from '../official/tenure/index.ts'
@@ -148,7 +148,7 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const id = idParam(ctx)
-  const row = await visibleOfficial(db, ability, id)
+  const row = await findVisibleOfficial(db, ability, id)
   if (!row || !canPrintPersonnelRecord(buildFieldPermissionCheck(ability, 'read', 'Official', row))) throw notFound()
   const isForNewOffice = parseQueryParams(ctx).for === 'new-office'
   if (isForNewOffice && !canPrintMoveOutRecord(ctx.state.caller, row)) throw notFound()

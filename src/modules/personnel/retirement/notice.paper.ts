@@ -1,7 +1,12 @@
 // The announcement (ประกาศ) of those who retire at the end of a fiscal year, with a list attached.
 import {can, type Reader} from '#core'
 import {notFound} from '#lib'
-import {type EditableDocument, findCustomWording, rewordedBody, shippedBody} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type EditableDocument,
+  findCustomWording,
+  loadBodyWithCustomWording,
+} from '#services/documents'
 import {addDays, bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, formatDay, fullName} from '#thai'
 import {withQuery} from '#web'
 import {civilServant, formatPositionName} from '../official/official.ts'
@@ -22,7 +27,7 @@ const defaultWording = `
 type Facts = Record<'year' | 'count' | 'civil', number | string> & {province: string; since: string}
 
 const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts) =>
-  shippedBody({
+  buildBodyFromStandardWording({
     kind: noticeKind,
     unitId,
     shipped: defaultWording,
@@ -95,7 +100,7 @@ type Notice = {unitId: string; year: number; rows: readonly Retirement[]; direct
  * Builds the retirement announcement for a fiscal year, always in Thai. The law that it cites applies only to civil
  * servants (RT-01).
  */
-export async function retirementNotice(db: Reader, {unitId, year, rows, directory, signature}: Notice) {
+export async function buildRetirementAnnouncement(db: Reader, {unitId, year, rows, directory, signature}: Notice) {
   const usual = addDays(fiscalYearEnd(year), 1)
   const isUsual = rows.every(({retiresOn}) => retiresOn === usual)
   const civil = rows.filter(({personnelType}) => personnelType === civilServant).length
@@ -113,7 +118,7 @@ export async function retirementNotice(db: Reader, {unitId, year, rows, director
     head: `ประกาศ${province}`,
     subject,
     text: documentBodyToParagraphs(
-      (await rewordedBody(db, wording, await findRetirementNoticeWordingId(db, unitId, year))) ?? document,
+      (await loadBodyWithCustomWording(db, wording, await findRetirementNoticeWordingId(db, unitId, year))) ?? document,
     ),
     given: 'ประกาศ ณ วันที่ ................................................',
     signature,

@@ -22,7 +22,7 @@ import {
   retirementFiscalYear,
   retirementsPath,
 } from './retirement-filter.ts'
-import type {findPendingDepartureOrders, Retirement, retirementCounts} from './retirements.store.ts'
+import type {countRetirementsByBreakdown, findPendingDepartureOrders, Retirement} from './retirements.store.ts'
 
 /**
  * The number of people who retire in each year, in total and by staff category, level or unit. `thing` is the category,
@@ -63,7 +63,7 @@ function yearsTable(
 type RetirementsPageData = {
   rows: Retirement[]
   count: number
-  counted: Awaited<ReturnType<typeof retirementCounts>>
+  counted: Awaited<ReturnType<typeof countRetirementsByBreakdown>>
   filter: RetirementFilter
   years: readonly number[]
   directory: UnitDirectory

@@ -1,9 +1,9 @@
 import {canSome, type Deps, translator} from '#core'
 import {conflict, notFound, pluckIds} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {listDocumentSigners} from '#services/approvals'
 import {showDocument, showWithSignedCopies} from '#services/documents'
-import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
+import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type Sheet} from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
 import {
   type Ctx,
@@ -17,14 +17,14 @@ import {
   withQuery,
 } from '#web'
 import {type DateCursor, decodeDateCursor} from '../date-cursor.ts'
-import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
+import {listUnitAndSubunitIds, officialListPageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {canReadRosterColumn} from '../roster/columns.ts'
-import {resolveExportUnitId, unitDirectory, unitExportEvent} from '../unit/unit-directory.ts'
+import {createUnitExportEventBuilder, resolveExportUnitId, unitDirectory} from '../unit/unit-directory.ts'
 import {
+  buildRetirementAnnouncement,
   editableRetirementNotice,
   findRetirementNoticeWordingId,
-  retirementNotice,
   retirementNoticePath,
 } from './notice.paper.ts'
 import {
@@ -39,11 +39,11 @@ import {retirementFilters, retirementsDocument, retirementsPage} from './retirem
 import {retirementsSource} from './retirements.source.ts'
 import {
   countRetirements,
+  countRetirementsByBreakdown,
   countRetirementsWithOrder,
   findPendingDepartureOrders,
   listRetirements,
   type Retirement,
-  retirementCounts,
 } from './retirements.store.ts'
 
 const batchSize = 500
@@ -66,7 +66,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
       yield* some
     }
   }
-  async function* rows(arranged: Retirement[] | null): AsyncGenerator<WrittenCell[], undefined> {
+  async function* rows(arranged: Retirement[] | null): AsyncGenerator<ExportCellValue[], undefined> {
     for await (const row of arranged ?? usualRows())
       yield [
         fullName(row),
@@ -81,7 +81,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
       ]
   }
   const source = retirementsSource(db, ability, {question, directory}, t)
-  return arrangeSheet(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
+  return buildSortedOrGroupedExport(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.retirement.many'),
     sheet: t('personnel.retirement.many'),
     headings: [
@@ -97,7 +97,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
     ],
     rows: rows(arranged),
     count: null,
-    eventOf: unitExportEvent('personnel.official.exported', unitId),
+    eventOf: createUnitExportEventBuilder('personnel.official.exported', unitId),
   }))
 }
 
@@ -122,7 +122,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const {ability, t} = getPageReader(ctx, deps)
   const usual = await readList(ctx, deps, officialListPageSize)
   const source = retirementsSource(deps.db, ability, {question: usual.reading, directory: usual.directory}, t)
-  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
+  const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
   const read = {...usual, rows: list.rows ?? usual.rows}
   const page = retirementsPage(read, await loadDepartureOrders(ctx, deps, read), t)
   const earlier = await stillInService(ctx, deps, read)
@@ -139,7 +139,7 @@ async function readRequest(ctx: Ctx, deps: Deps) {
   const years = listUpcomingRetirementYears(today)
   const filter = readRetirementFilter(parseQueryParams(ctx), years)
   const directory = await unitDirectory(deps.db)
-  const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   const params = {span: retirementDateRange(filter.from, filter.to), units, only: filter.only}
   return {ability, today, years, filter, directory, asked: params}
 }
@@ -156,7 +156,7 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
     rows: found.slice(0, limit),
     later: found.length > limit,
     count: await countRetirements(db, ability, reading),
-    counted: await retirementCounts(db, ability, ahead, filter.by),
+    counted: await countRetirementsByBreakdown(db, ability, ahead, filter.by),
     exports: canSome(ability, 'export', 'Official'),
     isOwnOnly: !canReadRosterColumn(ability, 'retiresOn'),
     announces: canSome(ability, 'correct', 'Official'),
@@ -212,7 +212,13 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
     unitId,
     matter: 'retirement-notice',
   })
-  const notice = await retirementNotice(deps.db, {unitId, year, rows, directory, signature: signer?.lines ?? []})
+  const notice = await buildRetirementAnnouncement(deps.db, {
+    unitId,
+    year,
+    rows,
+    directory,
+    signature: signer?.lines ?? [],
+  })
   const sheet = {view: 'personnel/official/retirement-notice', model: notice, period: `ปีงบประมาณ พ.ศ. ${year}`}
   const wordingId = await findRetirementNoticeWordingId(deps.db, unitId, year)
   await showWithSignedCopies(ctx, deps, editableRetirementNotice, unitId, {...sheet, wordingId})

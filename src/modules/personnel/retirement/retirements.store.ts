@@ -88,7 +88,7 @@ const breakdownSql: Record<RetirementBreakdown, RawBuilder<string | null>> = {
  * Counts retirements by date and by the breakdown `by`. `thing` is the staff category, level or unit, or null if
  * unknown.
  */
-export async function retirementCounts(
+export async function countRetirementsByBreakdown(
   db: Reader,
   ability: Ability,
   query: RetirementQuery,

@@ -24,7 +24,7 @@ const levels = positionTypes.flatMap((type) =>
 )
 
 /** The possible values of each fixed-choice column, in display order. */
-export const rosterFacets = {
+export const rosterFilterValues = {
   kind: personnelTypes,
   level: [...levels, noLevel, unrecordedFilterValue],
   sex: [...sexes, unrecordedFilterValue],
@@ -40,12 +40,12 @@ const years = field.integer(0, 150, optional)
 export const rosterChoiceFields = {
   columns: field.checkboxes(rosterColumnNames, 'roster.field', {...optional, help: true}),
   agency: field.reference(all),
-  kind: field.select(rosterFacets.kind, '', all),
-  level: field.select(rosterFacets.level, '', all),
-  sex: field.select(rosterFacets.sex, '', all),
-  educationLevel: field.select(rosterFacets.educationLevel, '', all),
+  kind: field.select(rosterFilterValues.kind, '', all),
+  level: field.select(rosterFilterValues.level, '', all),
+  sex: field.select(rosterFilterValues.sex, '', all),
+  educationLevel: field.select(rosterFilterValues.educationLevel, '', all),
   degree: field.text(100, {...optional, help: true}),
-  status: field.select(rosterFacets.status, '', {...optional, blank: 'roster.inService'}),
+  status: field.select(rosterFilterValues.status, '', {...optional, blank: 'roster.inService'}),
   ageFrom: years,
   ageTo: years,
   serviceFrom: years,
@@ -59,7 +59,7 @@ export const rosterChoiceFields = {
 export type RosterChoice = Input<typeof rosterChoiceFields>
 
 /** Parses `within`, the query string of the search and filters carried over from the staff list. */
-export const parseCarriedListFilter = (within: string) =>
+export const parseRosterStaffListFilter = (within: string) =>
   parseOfficialListFilter(Object.fromEntries(new URLSearchParams(within)))
 
 export const rosterEqualityFilters = ['agency', 'kind', 'level', 'sex', 'educationLevel', 'status'] as const
@@ -120,7 +120,12 @@ export function buildRosterFilters(choice: RosterChoice): Filter[] {
   return [...equal, ...between, ...degrees]
 }
 
-export const facetLabel = (name: RosterColumnName, value: string, directory: UnitDirectory, t: Translate): string =>
+export const formatRosterFilterValue = (
+  name: RosterColumnName,
+  value: string,
+  directory: UnitDirectory,
+  t: Translate,
+): string =>
   value === anyStatus
     ? t('roster.anyStatus')
     : formatRosterValue(name, value === unrecordedFilterValue ? null : value, directory, t)
@@ -137,13 +142,13 @@ function agenciesOf(ability: Ability, directory: UnitDirectory): string[] {
  */
 export function rosterChoiceWidgets(ability: Ability, directory: UnitDirectory, t: Translate) {
   const offered = rosterColumnNames.filter((name) => canReadRosterColumn(ability, name))
-  const values = {...rosterFacets, agency: agenciesOf(ability, directory)}
+  const values = {...rosterFilterValues, agency: agenciesOf(ability, directory)}
   const widgets: {[Name in keyof RosterChoice]?: {options: Option[]} | null} = {
     ...(!offered.includes('degrees') && {degree: null}),
     columns: {options: offered.map((value) => ({value, label: t(`roster.field.${value}`)}))},
   }
   for (const name of rosterEqualityFilters) {
-    const options = values[name].map((value) => ({value, label: facetLabel(name, value, directory, t)}))
+    const options = values[name].map((value) => ({value, label: formatRosterFilterValue(name, value, directory, t)}))
     widgets[name] = offered.includes(name) ? {options} : null
   }
   for (const name of rosterRangeFilters.filter((each) => !offered.includes(each))) {

@@ -1,19 +1,19 @@
 // A roster as a workbook. Unlike the personnel workbook it is made for people, and cannot be imported.
 import {type Caller, canSome, type Deps, type NewEvent, recordReadAccess, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, type ColumnValue, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
+import type {ExportCellValue} from '#lib/sheets'
+import {buildSortedOrGroupedExport, type ColumnValue, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
 import {formatDay} from '#thai'
 import {buildRosterFilters, parseRosterChoice} from './choice.ts'
 import {formatRosterValue, type RosterColumnName, readRosterCell, rosterColumns} from './columns.ts'
-import {openRoster, type Roster} from './roster.read.ts'
+import {createRosterLoader, type Roster} from './roster.read.ts'
 import {rosterListColumns} from './roster.source.ts'
 import {type RosterRow, rosterBatchSize} from './roster.store.ts'
 import {rosterViewedEvent} from './roster.ts'
 
 export const rosterSheet: SheetLoader = async (deps, {ability}, {query, lang}) => {
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
-  const roster = await openRoster(deps, ability, 'export', parseRosterChoice(query, ability))
+  const roster = await createRosterLoader(deps, ability, 'export', parseRosterChoice(query, ability))
   const t = translator(lang)
   const names = roster.choice.columns
   async function* rows(arranged: RosterRow[] | null) {
@@ -29,7 +29,7 @@ export const rosterSheet: SheetLoader = async (deps, {ability}, {query, lang}) =
     return roster.rowsWith(arrangedBy)
   }
   const source = {columns: rosterListColumns(ability, roster.directory, t), readAll}
-  return arrangeSheet(source, {query, lang}, (arranged) => ({
+  return buildSortedOrGroupedExport(source, {query, lang}, (arranged) => ({
     name: `${t('roster.title')} ${formatDay(roster.day, lang, 'short')}`,
     sheet: t('roster.title'),
     headings: [t('personnel.official.name'), ...names.map((name) => t(`roster.field.${name}`))],
@@ -40,7 +40,12 @@ export const rosterSheet: SheetLoader = async (deps, {ability}, {query, lang}) =
   }))
 }
 
-function toWorkbookCell(name: RosterColumnName, value: ColumnValue, {directory}: Roster, t: Translate): WrittenCell {
+function toWorkbookCell(
+  name: RosterColumnName,
+  value: ColumnValue,
+  {directory}: Roster,
+  t: Translate,
+): ExportCellValue {
   const {as} = rosterColumns[name]
   if (typeof value === 'number') return as === 'money' ? value / 100 : value
   return typeof value === 'string' && as === 'day' ? {date: value} : formatRosterValue(name, value, directory, t)

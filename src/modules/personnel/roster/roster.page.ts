@@ -6,8 +6,8 @@ import {encodeOfficialListCursor, officialFilterToParams, officialListPageSize} 
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialListCursor} from '../official/search/index.ts'
 import {
-  facetLabel,
-  parseCarriedListFilter,
+  formatRosterFilterValue,
+  parseRosterStaffListFilter,
   type RosterChoice,
   rosterChoiceToQuery,
   rosterEqualityFilters,
@@ -120,14 +120,14 @@ export const buildRosterFilterChips = (roster: Roster, path: string, reader: Pag
 export function rosterFilterLabels({choice, directory}: Roster, {lang, t}: PageReader) {
   const chip = (name: keyof RosterChoice, text: string) => ({name, label: `${t(`roster.field.${name}`)} · ${text}`})
   const limits = [...rosterRangeFilters.flatMap((name) => [`${name}From`, `${name}To`] as const), 'asOf' as const]
-  const within = officialFilterToParams(parseCarriedListFilter(choice.within ?? '')).map(
+  const within = officialFilterToParams(parseRosterStaffListFilter(choice.within ?? '')).map(
     ([, value]) => directory.get(value)?.label ?? value,
   )
   return [
     ...(within.length > 0 ? [chip('within', within.join(', '))] : []),
     ...rosterEqualityFilters.flatMap((name) => {
       const value = choice[name]
-      return value === null ? [] : chip(name, facetLabel(name, value, directory, t))
+      return value === null ? [] : chip(name, formatRosterFilterValue(name, value, directory, t))
     }),
     ...(choice.degree ? [chip('degree', choice.degree)] : []),
     ...limits.flatMap((name) => {

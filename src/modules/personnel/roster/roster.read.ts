@@ -7,13 +7,13 @@ import type {Day} from '#thai'
 import {buildPastOfficialListQuery, chooseOfficialListStrategy} from '../official/list/list.read.ts'
 import {applyFilterToOfficialScope, parseOfficialListFilter, resolveOfficialScope} from '../official/list/list.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
-import {readableNationalId} from '../official/official-row.ts'
+import {tryDecryptNationalId} from '../official/official-row.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import type {OfficialListCursor} from '../official/search/index.ts'
 import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {buildRosterFilters, parseCarriedListFilter, type RosterChoice, unrecordedFilterValue} from './choice.ts'
+import {buildRosterFilters, parseRosterStaffListFilter, type RosterChoice, unrecordedFilterValue} from './choice.ts'
 import {
   type RosterCellContext,
   type RosterColumnName,
@@ -24,20 +24,20 @@ import {
 import {
   loadDegreesOnDate,
   loadLeaverStatuses,
+  loadRosterBatch,
   type RosterQuery,
   type RosterRow,
   rosterBatchSize,
-  rosterRows,
   selectRosterDetails,
 } from './roster.store.ts'
 
-export type Roster = Awaited<ReturnType<typeof openRoster>>
+export type Roster = Awaited<ReturnType<typeof createRosterLoader>>
 
 /**
  * Opens a roster of the officials in the units where the user may perform `action`. The user's own file is included
  * only if it is in one of those units.
  */
-export async function openRoster(
+export async function createRosterLoader(
   deps: Deps,
   ability: Ability,
   action: 'read' | 'export',
@@ -53,7 +53,7 @@ export async function openRoster(
   const scope = {...resolveOfficialScope(ability, action), own: null}
   const agency = choice.agency === unrecordedFilterValue ? null : choice.agency
   const filter = choice.within
-    ? parseCarriedListFilter(choice.within)
+    ? parseRosterStaffListFilter(choice.within)
     : parseOfficialListFilter({unit: agency ?? '', kind: choice.kind ?? ''})
 
   async function questionOf(): Promise<RosterQuery> {
@@ -93,7 +93,7 @@ export async function openRoster(
     const question = await questionOf()
     const studying = await readStudyingOfficials(deps.db, day)
     for (let from = after; ; await yieldToEventLoop()) {
-      const read = await rosterRows(deps.db, question, asOf, from)
+      const read = await loadRosterBatch(deps.db, question, asOf, from)
       const shown = read.map((row) => withStudyLeave(row, studying))
       const rows = choice.status === null ? shown.filter(isInService) : shown
       const facts = await factsOf(rows, filtered)
@@ -122,7 +122,7 @@ const readValuedRows = cached(
     today: Day,
     names: readonly RosterColumnName[],
   ): Promise<RosterRowWithValues[]> => {
-    const roster = await openRoster(deps, ability, action, readJson<RosterChoice>(choice), today)
+    const roster = await createRosterLoader(deps, ability, action, readJson<RosterChoice>(choice), today)
     const all: RosterRowWithValues[] = []
     for await (const rows of roster.batches()) {
       const facts = await roster.factsOf(rows, names)
@@ -153,7 +153,7 @@ async function detailsOn({db, keys}: Deps, ids: string[], asOf: Day | null, with
   for (const row of await selectRosterDetails(db, ids))
     details.set(row.id, {
       ...row,
-      nationalId: withNationalId ? readableNationalId(keys, row) : null,
+      nationalId: withNationalId ? tryDecryptNationalId(keys, row) : null,
       ...(salaries && {salary: (salaries.get(row.id)?.salary ?? null) as number | null}),
       ...(postings && {positionSince: (postings.get(row.id)?.positionSince ?? null) as Day | null}),
     })

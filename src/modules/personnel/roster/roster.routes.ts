@@ -28,7 +28,7 @@ import {
 import {savedListWithdrawal, saveRosterList} from './roster.actions.ts'
 import {listUsedRosterColumns, recordRosterViewed, rosterSheet} from './roster.export.ts'
 import {rosterPage} from './roster.page.ts'
-import {openRoster} from './roster.read.ts'
+import {createRosterLoader} from './roster.read.ts'
 import {canListOfficials, rosterChoicePath, rosterPath, savedLists} from './roster.ts'
 import {readSavedLists} from './saved-lists.ts'
 import {staffListPath} from './staff-list.ts'
@@ -41,7 +41,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
       return ctx.redirect(staffListPath(choice))
     }
     const reader = getPageReader(ctx, deps)
-    const roster = await openRoster(deps, reader.ability, 'read', choice)
+    const roster = await createRosterLoader(deps, reader.ability, 'read', choice)
     const page = await rosterPage(roster, parseOfficialListCursor({after: parseQueryParams(ctx).after}).from, reader)
     await recordRosterViewed(deps, ctx.state.caller, roster, listUsedRosterColumns(roster), page.items.length)
     ctx.body = {...page, saved: await readSavedLists(deps, reader)}

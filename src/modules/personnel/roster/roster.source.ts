@@ -2,7 +2,7 @@
 import type {Ability, Translate} from '#core'
 import type {ListColumn} from '#services/lists'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
-import {rosterFacets} from './choice.ts'
+import {rosterFilterValues} from './choice.ts'
 import {
   canReadRosterColumn,
   formatRosterValue,
@@ -15,10 +15,10 @@ import type {RosterRowWithValues} from './roster.read.ts'
 const unsortableColumns: readonly RosterColumnName[] = ['degrees', 'phone', 'email', 'nationalId']
 
 const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWithValues>>>> = {
-  level: {order: rosterFacets.level},
-  kind: {order: rosterFacets.kind},
-  status: {order: rosterFacets.status},
-  educationLevel: {order: rosterFacets.educationLevel},
+  level: {order: rosterFilterValues.level},
+  kind: {order: rosterFilterValues.kind},
+  status: {order: rosterFilterValues.status},
+  educationLevel: {order: rosterFilterValues.educationLevel},
   retirementYear: {order: []},
   // Padding sorts position 9 before position 10.
   positionNumber: {sortOnly: true, valueLabel: (value) => value.padStart(20, '0')},
@@ -39,7 +39,7 @@ export const rosterListColumns = (
       const {as: kind} = rosterColumns[name]
       // The URL can contain any value, but only the known education levels have a translation.
       const hasLabel = (value: string) =>
-        name !== 'educationLevel' || rosterFacets.educationLevel.some((each) => each === value)
+        name !== 'educationLevel' || rosterFilterValues.educationLevel.some((each) => each === value)
       return {
         name,
         label: t(`roster.field.${name}`),

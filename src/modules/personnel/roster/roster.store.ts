@@ -37,7 +37,7 @@ export const rosterBatchSize = 1000
  * Loads the next batch of a roster's officials in name order, with today's values or, if `asOf` is given, the values on
  * that date.
  */
-export function rosterRows(db: Reader, question: RosterQuery, asOf: Day | null, from: OfficialListCursor | null) {
+export function loadRosterBatch(db: Reader, question: RosterQuery, asOf: Day | null, from: OfficialListCursor | null) {
   const view = asOf === null ? currentOfficialsView : buildPastOfficialsView({asOf, knownOn: null}, question.within)
   const columns = {...view.columns, ...extraColumns, unitToday: 'official.unit_id'}
   const wider = {...view, name: `roster of ${view.name}`, columns}

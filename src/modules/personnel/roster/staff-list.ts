@@ -5,7 +5,7 @@ import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
 import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
-import {anyStatus, inService} from '../official/official-status.ts'
+import {anyStatus, inServiceFilter} from '../official/official-status.ts'
 import {parseRosterChoice, type RosterChoice} from './choice.ts'
 
 /** The roster options (extra columns and filters) that the staff list supports in addition to its basic filters. */
@@ -51,7 +51,10 @@ export function staffListToRosterChoice(
   const own = officialFilterToParams(filter, ['status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
   const details = Object.fromEntries(detailFields.map((name) => [name, query[toStaffListParameter(name)] ?? '']))
   const within = String(new URLSearchParams(own))
-  return parseRosterChoice({...details, status: status === inService ? '' : status, asOf: asOf ?? '', within}, ability)
+  return parseRosterChoice(
+    {...details, status: status === inServiceFilter ? '' : status, asOf: asOf ?? '', within},
+    ability,
+  )
 }
 
 /** Returns the URL that shows the staff list with the given roster columns and filters. */

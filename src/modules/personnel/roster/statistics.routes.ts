@@ -17,18 +17,18 @@ import {buildBarChart} from '#web/charts'
 import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
-  facetLabel,
+  formatRosterFilterValue,
   parseRosterChoice,
   type RosterChoice,
   rosterChoiceFields,
   rosterChoiceToQuery,
   rosterChoiceWidgets,
-  rosterFacets,
+  rosterFilterValues,
   unrecordedFilterValue,
 } from './choice.ts'
 import {canReadRosterColumn} from './columns.ts'
 import {buildRosterFilterChips, listRosterCaveats} from './roster.page.ts'
-import {openRoster, type Roster} from './roster.read.ts'
+import {createRosterLoader, type Roster} from './roster.read.ts'
 import {canListOfficials, rosterPath, staffStatisticsPath} from './roster.ts'
 
 /** The dimensions by which the staff statistics count a roster's officials. */
@@ -79,9 +79,9 @@ function groupsOf(name: Exclude<Dimension, 'age'>, counts: Counts, {directory}: 
   const values: readonly string[] =
     name === 'agency'
       ? [...[...directory.keys()].sort((a, b) => countOf(b) - countOf(a)), unrecordedFilterValue]
-      : rosterFacets[name]
+      : rosterFilterValues[name]
   return values.filter(countOf).map((value) => ({
-    label: facetLabel(name, value, directory, t),
+    label: formatRosterFilterValue(name, value, directory, t),
     count: countOf(value),
     filter: {[name]: value},
   }))
@@ -114,7 +114,7 @@ function allowedReader(ctx: Ctx, deps: Deps): PageReader {
 async function loadStatistics(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
   const {ability, t} = reader
-  const roster = await openRoster(deps, ability, 'read', {
+  const roster = await createRosterLoader(deps, ability, 'read', {
     ...parseRosterChoice(parseQueryParams(ctx), ability),
     columns: [],
   })

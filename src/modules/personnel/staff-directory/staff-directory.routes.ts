@@ -24,11 +24,11 @@ import {
   resolveOfficialScope,
 } from '../official/list/list.ts'
 import {formatPositionName} from '../official/official.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
+import {findVisibleOfficial} from '../official/official-file.store.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {loadOfficialCounts} from '../official/search/index.ts'
 import {scoreUnitHeadPosition} from '../position/head-title.ts'
-import {unitRows, visibleUnit} from '../unit/unit.store.ts'
+import {findVisibleUnit, unitRows} from '../unit/unit.store.ts'
 import {isGroup} from '../unit/unit.ts'
 import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {listDirectoryStaff, listUnitHeadCandidates} from './staff-directory.store.ts'
@@ -37,7 +37,7 @@ import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath, unitPh
 /** Lists the active units of the provinces in which the user works or may read personnel files. */
 async function unitsFor(db: Reader, {ability, actor}: Caller) {
   const directory = await unitDirectory(db)
-  const own = actor.officialId === null ? undefined : await visibleOfficial(db, ability, actor.officialId)
+  const own = actor.officialId === null ? undefined : await findVisibleOfficial(db, ability, actor.officialId)
   const reached = [own?.unitId ?? '', ...(resolveOfficialScope(ability, 'read').units ?? [])]
   const provinces = new Set(reached.map((id) => directory.get(id)?.provinceId))
   const units = [...directory.values()].filter(
@@ -182,7 +182,7 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
     path: unitPhonePath(':id'),
     async load(ctx: Ctx) {
       const {ability} = ctx.state.caller
-      const unit = orNotFound(await visibleUnit(deps.db, ability, String(ctx.params.id)))
+      const unit = orNotFound(await findVisibleUnit(deps.db, ability, String(ctx.params.id)))
       if (!can(ability, 'setPhone', 'Unit', unit)) throw forbidden()
       return unit
     },

@@ -2,7 +2,7 @@
 
 import {cached, type Reader} from '#core'
 import type {Sheet} from '#services/lists'
-import {type Day, inThaiOrder} from '#thai'
+import {compareThaiText, type Day} from '#thai'
 import type {ListFilterField} from '#web'
 import {allUnits, listChangedUnitStates, listUnitsOnDate} from './unit.store.ts'
 import {isGroup, type Unit, unitKinds} from './unit.ts'
@@ -54,20 +54,20 @@ export const loadUnitDirectoryOnDate = cached(
 )
 
 /** Loads the letterhead name of each unit, keyed by unit ID, as of today or of the date `on`. */
-export async function unitLetterheads(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>> {
+export async function loadUnitLetterheads(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>> {
   const directory = await loadUnitDirectoryOnDate(db, on)
   return new Map(ids.map((id) => [id, directory.get(id)?.label ?? '']))
 }
 
 /** The office that a group belongs to; for other units, the unit itself. */
-export const officeOfUnit = async (db: Reader, id: string): Promise<string> =>
+export const findOfficeIdOfUnit = async (db: Reader, id: string): Promise<string> =>
   (await loadUnitDirectoryOnDate(db)).get(id)?.officeId ?? id
 
 const kindOrder: readonly string[] = unitKinds
 
 /** Sorts siblings as an office lists them: its own groups last, the others by kind, then by name. */
 export const sortSiblingUnits = <U extends Pick<Unit, 'kind' | 'name'>>(units: readonly U[]): U[] =>
-  [...units].sort((a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind) || inThaiOrder(a.name, b.name))
+  [...units].sort((a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind) || compareThaiText(a.name, b.name))
 
 export function buildUnitDirectory(units: readonly Unit[]): UnitDirectory {
   const children = Map.groupBy(units, (unit) => unit.parentId)
@@ -91,6 +91,6 @@ export const unitFilter = (directory: UnitDirectory): ListFilterField => ({
 })
 
 /** The event of a list's export, which is recorded under a unit. `unitId` is empty while there are no units. */
-export const unitExportEvent =
+export const createUnitExportEventBuilder =
   (type: string, unitId: string, params: Record<string, unknown> = {}): Sheet['eventOf'] =>
   (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId: unitId || null, after: {rows, ...params}})

@@ -16,24 +16,24 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
-import {problemAt} from '#web/fields'
-import {checkLatestChange, describeLatestChange, latestChangeFields} from '../latest-change.ts'
+import {buildFieldError} from '#web/fields'
+import {describeLatestChange, latestChangeCorrectionFields, validateLatestChangeCorrection} from '../latest-change.ts'
 import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
 import {
   closeUnit,
+  createUnit,
   loadUnitClosureBlockers,
   mergeUnit,
   moveUnit,
-  openUnit,
   renameUnit,
   unitChangeCorrection,
 } from './unit.actions.ts'
 import {newUnitFields, unitChangeDateField, unitMoveFields, unitRenameFields} from './unit.fields.ts'
-import {allUnits, loadLatestUnitState, visibleUnit} from './unit.store.ts'
-import {collectUnitSubtree, shippedUnits, type Unit, unitKinds, unitsPath} from './unit.ts'
+import {allUnits, findVisibleUnit, loadLatestUnitState} from './unit.store.ts'
+import {collectUnitSubtree, exampleUnitsCsvUrl, type Unit, unitKinds, unitsPath} from './unit.ts'
 import {buildUnitDirectory, sortSiblingUnits, type UnitDirectory} from './unit-directory.ts'
-import {unitsForm} from './unit-table-form.ts'
+import {unitImportFormat} from './unit-table-form.ts'
 
 /**
  * The texts and hyperlinks of a form page that creates or changes a unit. `follows` lists the consequences of the
@@ -152,7 +152,7 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
       const back = parent ? pathOf(parent.id) : unitsPath
       return unitChangePage({...texts, action: unitsPath, back}, {unit: null, directory}, shown, t)
     },
-    run: async (tx, _, input) => ({id: await openUnit(tx, input), name: input.name}),
+    run: async (tx, _, input) => ({id: await createUnit(tx, input), name: input.name}),
     redirect: ({id}) => pathOf(id),
     flash: ({name}) => ({key: 'personnel.unit.said.opened', values: {name}}),
     created: true,
@@ -162,7 +162,7 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
   form('import', {
     path: `${unitsPath}/import`,
     load: requireImport,
-    fields: {file: tableUploadField('personnel.unit.import.file', unitsForm.maxRows)},
+    fields: {file: tableUploadField('personnel.unit.import.file', unitImportFormat.maxRows)},
     view: 'personnel/unit/import',
     model: (_, {form}, ctx) => importPage(ctx, form),
     ...buildImportFormOptions(deps, 'units'),
@@ -179,8 +179,8 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
   })('mistake', {
     path: `${pathOf(':id')}/mistake`,
     ...correctionForm(deps, unitChangeCorrection),
-    fields: latestChangeFields,
-    check: checkLatestChange,
+    fields: latestChangeCorrectionFields,
+    check: validateLatestChangeCorrection,
     async follows(db, {id, directory}, t) {
       const state = await loadLatestUnitState(db, id)
       return [
@@ -222,7 +222,8 @@ function changeRoutes(router: Routes, deps: Deps): void {
     fields: unitRenameFields,
     merges: true,
     values: ({unit}) => unit,
-    check: (input) => (input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
+    check: (input) =>
+      input.manner === 'change' && input.since === null ? [buildFieldError('since', 'form.required')] : [],
     run: (tx, {unit}, input, {version}) => renameUnit(tx, unit.id, {...input, version}),
   })
   form('placing', {
@@ -270,7 +271,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
 
 async function loadUnit(ctx: Ctx, {db}: Deps, action: Action<'Unit'>): Promise<Loaded> {
   const {ability} = ctx.state.caller
-  const unit = orNotFound(await visibleUnit(db, ability, idParam(ctx)))
+  const unit = orNotFound(await findVisibleUnit(db, ability, idParam(ctx)))
   if (!can(ability, action, 'Unit', unit)) throw forbidden()
   const units = await allUnits(db)
   return {unit, units, directory: buildUnitDirectory(units)}
@@ -284,7 +285,7 @@ function requireImport(ctx: Ctx): void {
 async function sendExample(ctx: Ctx): Promise<void> {
   requireImport(ctx)
   ctx.attachment('units.csv')
-  ctx.body = `\uFEFF${await readFile(shippedUnits, 'utf8')}`
+  ctx.body = `\uFEFF${await readFile(exampleUnitsCsvUrl, 'utf8')}`
 }
 
 function importPage(ctx: Ctx, form: FormModel) {
@@ -295,7 +296,7 @@ function importPage(ctx: Ctx, form: FormModel) {
     back: unitsPath,
     example: `${unitsPath}/import/example.csv`,
     submit: t('personnel.unit.import.submit'),
-    columns: unitsForm.columns.map(({field: name, heading}) => ({
+    columns: unitImportFormat.columns.map(({field: name, heading}) => ({
       heading,
       name,
       means: t(`personnel.unit.import.column.${name}`),

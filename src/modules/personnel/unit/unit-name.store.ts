@@ -20,7 +20,7 @@ export function unitNameOn(alias: string, day: Day | null | Expression<unknown>)
  */
 export const fiscalYearEndSql = (column: string) => sql<Day>`concat(${sql.ref(column)} - 543, '-09-30')`
 
-export async function formerUnitNames(db: Reader, ids: string[], on: Day): Promise<Map<string, string>> {
+export async function loadFormerUnitNames(db: Reader, ids: string[], on: Day): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('unit')

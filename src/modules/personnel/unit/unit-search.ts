@@ -2,7 +2,7 @@
 import {can, canSome, termsInEnglish} from '#core'
 import {createObjectCache} from '#lib'
 import type {SearchSource} from '#services/search'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {isGroup, unitsPath} from './unit.ts'
 import {loadUnitDirectoryOnDate, type UnitDirectory} from './unit-directory.ts'
 
@@ -15,8 +15,8 @@ const searchedUnitsOf = (directory: UnitDirectory) =>
     .sort((one, other) => Number(isGroup(one)) - Number(isGroup(other)))
     .map((unit) => ({
       unit,
-      nameKey: searchText(unit.name, termsInEnglish(unit.name)),
-      shortKey: withoutDots(searchText(unit.abbreviation ?? '')),
+      nameKey: buildNormalisedSearchText(unit.name, termsInEnglish(unit.name)),
+      shortKey: withoutDots(buildNormalisedSearchText(unit.abbreviation ?? '')),
     }))
 
 const cachedUnits = createObjectCache<UnitDirectory, ReturnType<typeof searchedUnitsOf>>(1)
@@ -50,7 +50,9 @@ export const unitSearchSource: SearchSource = {
       ({unit: {kind, name, abbreviation}}): [string, string][] => {
         if (kind !== 'agency' || !abbreviation) return []
         const short = withoutDots(abbreviation.replace(/\.[^.]{2,}\.?$/, ''))
-        return [[searchText(short), name.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)|(?<=จังหวัด).*/g, '') || name]]
+        return [
+          [buildNormalisedSearchText(short), name.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)|(?<=จังหวัด).*/g, '') || name],
+        ]
       },
     ),
 }

@@ -5,20 +5,20 @@ import {invalidateAllAbilities} from '#services/accounts'
 import {
   assertTableHasRows,
   buildQuestionViews,
-  differingFields,
   type ImportHandler,
+  listDifferingFields,
   loadSavedImportAnswers,
   matchAnswersToQuestions,
   noteExistingRow,
   parseTableFile,
   saveImportAnswers,
 } from '#services/imports'
-import {unitLookup} from '../workbook/unit-lookup.ts'
+import {createUnitLookup} from '../workbook/unit-lookup.ts'
 import {rejectDuplicateAbbreviation} from './unit.actions.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
 import {type Unit, unitsPath, validateUnitPlacement} from './unit.ts'
-import {createRegisteredUnitFinder, normaliseUnitName, type UnitImportRow, unitImportRows} from './unit-table.ts'
-import {type UnitField, unitsForm} from './unit-table-form.ts'
+import {createRegisteredUnitFinder, normaliseUnitName, parseUnitImportRows, type UnitImportRow} from './unit-table.ts'
+import {type UnitField, unitImportFormat} from './unit-table-form.ts'
 
 type SeedCounts = {added: number; known: number}
 
@@ -26,13 +26,13 @@ type SeedCounts = {added: number; known: number}
  * Builds the upload handler for a table of units, which is imported completely or not at all.
  * @throws Refusal `forbidden`
  */
-export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<ImportHandler<UnitField>> {
+export async function createUnitImportHandler(_deps: Deps, {ability}: Caller): Promise<ImportHandler<UnitField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
     // No province exists before the first import, so saved import choices belong to the installation.
     office: {area: 'personnel', unitId: null},
     from: {label: 'personnel.unit.import.title', href: `${unitsPath}/import`},
-    form: unitsForm,
+    form: unitImportFormat,
     atOnce: true,
     take: async (tx, _, table) => ({
       location: unitsPath,
@@ -48,8 +48,8 @@ export async function importUnits(
   file: {bytes: Uint8Array; answers: ImportAnswers},
   t: Translate,
 ) {
-  const {office} = await unitsIntake(deps, caller)
-  const table = await parseTableFile(deps, file.bytes, unitsForm, {
+  const {office} = await createUnitImportHandler(deps, caller)
+  const table = await parseTableFile(deps, file.bytes, unitImportFormat, {
     ...(await loadSavedImportAnswers(deps.db, office)),
     ...file.answers,
   })
@@ -67,9 +67,9 @@ export async function importUnits(
 type OnKnown = (row: UnitImportRow, differing: string[]) => void
 
 const seedTable = async (tx: Tx, table: ParsedTable<UnitField>): Promise<SeedCounts> =>
-  seedUnits(tx, unitImportRows(table, await allUnits(tx.db)), ({name, parent}, differing) => {
+  seedUnits(tx, parseUnitImportRows(table, await allUnits(tx.db)), ({name, parent}, differing) => {
     const row = table.rows.find(({values}) => values.name === name && (values.parent || null) === parent)
-    noteExistingRow(table.reading, {place: row?.place ?? 0, name}, unitsForm.columns, differing)
+    noteExistingRow(table.reading, {place: row?.place ?? 0, name}, unitImportFormat.columns, differing)
   })
 
 /**
@@ -98,7 +98,7 @@ function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKno
   // Units can be keyed by name here, because a name that another row refers to has been validated as unique in the
   // table.
   const named = new Map<string, Unit>()
-  const lookup = unitLookup(known.filter(({closedOn}) => closedOn === null))
+  const lookup = createUnitLookup(known.filter(({closedOn}) => closedOn === null))
   const inRegister = createRegisteredUnitFinder(known)
   const unitCalled = (name: string) => named.get(normaliseUnitName(name)) ?? inRegister(name)[0]
   const added: {line: UnitImportRow; unit: Unit}[] = []
@@ -110,7 +110,7 @@ function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKno
     const unit = found ?? newUnit(row, parent)
     named.set(normaliseUnitName(row.name), unit)
     const cells = {...row, name: null, reports_to: row.reportsTo && (unitCalled(row.reportsTo)?.id ?? row.reportsTo)}
-    if (found) onKnown?.(row, differingFields(cells, {...found, reports_to: found.reportsToId}))
+    if (found) onKnown?.(row, listDifferingFields(cells, {...found, reports_to: found.reportsToId}))
     else added.push({line: row, unit})
   }
   for (const {line, unit} of added)

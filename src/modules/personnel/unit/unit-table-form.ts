@@ -1,6 +1,6 @@
 // A table of units, in Thai or English: what its columns are called, and what they hold.
 import {translator} from '#core'
-import {buildVocabulary, type TableForm} from '#lib/tables'
+import {buildVocabulary, type ImportTableDefinition} from '#lib/tables'
 import {type UnitKind, unitKinds} from './unit.ts'
 
 /** The columns of a table of units. Each name also serves as the English heading. */
@@ -23,7 +23,7 @@ const kindLabels = buildVocabulary(
   }),
 )
 
-export const unitsForm: TableForm<UnitField> = {
+export const unitImportFormat: ImportTableDefinition<UnitField> = {
   name: 'units',
   maxRows: 5000,
   columns: [

@@ -5,7 +5,7 @@ import {parseCsvSheets} from '#lib/sheets/parse'
 import {cleanCell, formatRowPositions, type ParsedTable, readTable, type TableRow} from '#lib/tables'
 import {arabicDigits, cleanText} from '#thai'
 import {type Unit, type UnitKind, unitKinds} from './unit.ts'
-import {type UnitField, unitsForm} from './unit-table-form.ts'
+import {type UnitField, unitImportFormat} from './unit-table-form.ts'
 
 /**
  * A line of the table. `parent` and `reportsTo` are names of units in the table or else in the register. Without a
@@ -29,7 +29,7 @@ type RowProblemAt = {row: number; reason: string; values?: Message['values']; ot
  * @throws Refusal invalid for duplicate units or abbreviations, unknown or ambiguous parents, and cycles. Each error's
  * `field` is its row number.
  */
-export function unitImportRows(
+export function parseUnitImportRows(
   {rows, reading: {sheets}}: ParsedTable<UnitField>,
   known: readonly Unit[],
 ): UnitImportRow[] {
@@ -48,7 +48,7 @@ export function unitImportRows(
  * dates, so `today` is arbitrary.
  */
 export const parseUnitsCsv = (bytes: Uint8Array): UnitImportRow[] =>
-  unitImportRows(readTable(parseCsvSheets(bytes, sheetLimits), unitsForm, {today: '2000-01-01'}), [])
+  parseUnitImportRows(readTable(parseCsvSheets(bytes, sheetLimits), unitImportFormat, {today: '2000-01-01'}), [])
 
 const rowOf = ({place, values}: TableRow<UnitField>): NumberedUnitRow => ({
   row: place,
@@ -63,7 +63,7 @@ const rowOf = ({place, values}: TableRow<UnitField>): NumberedUnitRow => ({
 const maxCellLength = 255
 
 function* wrongCells({place: row, values, written, problems}: TableRow<UnitField>): Generator<RowProblemAt> {
-  for (const {field, heading: column} of unitsForm.columns) {
+  for (const {field, heading: column} of unitImportFormat.columns) {
     const text = values[field] ?? ''
     const value = cleanCell(written[field])
     if (field === 'kind' && text === '') yield {row, reason: 'kind', values: {kind: value, kinds: unitKinds.join(', ')}}

@@ -12,6 +12,7 @@ import type {NewUnit, UnitMoveInput, UnitRenameInput} from './unit.fields.ts'
 import {
   allUnits,
   countUnitStaff,
+  findVisibleUnit,
   insertUnitState,
   insertUnits,
   listUnitStates,
@@ -21,7 +22,6 @@ import {
   supersedeUnitState,
   toOpenUnitState,
   unitRows,
-  visibleUnit,
 } from './unit.store.ts'
 import {
   collectUnitSubtree,
@@ -38,7 +38,7 @@ import {moveMergedUnitStaff} from './unit-merger.store.ts'
  * @throws Refusal not-found, forbidden; conflict when the unit is closed or has another version than `seen`
  */
 async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>) {
-  const unit = orNotFound(await visibleUnit(tx.db, tx.ability, id))
+  const unit = orNotFound(await findVisibleUnit(tx.db, tx.ability, id))
   tx.require(action, 'Unit', unit)
   await lockProvince(tx.db, unit.provinceId)
   const units = await allUnits(tx.db)
@@ -95,8 +95,8 @@ export async function rejectDuplicateAbbreviation<T>(write: Promise<T>): Promise
  * @returns The new unit's ID.
  * @throws Refusal forbidden; invalid with all validation errors.
  */
-export async function openUnit(tx: Tx, {since, ...input}: NewUnit): Promise<string> {
-  const parent = await visibleUnit(tx.db, tx.ability, input.parentId)
+export async function createUnit(tx: Tx, {since, ...input}: NewUnit): Promise<string> {
+  const parent = await findVisibleUnit(tx.db, tx.ability, input.parentId)
   if (!parent) throw invalidField('parentId', 'form.choiceUnknown')
   tx.require('open', 'Unit', parent)
   await lockProvince(tx.db, parent.provinceId)

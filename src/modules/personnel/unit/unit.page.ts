@@ -1,5 +1,5 @@
 import {type Ability, type Action, can, type Translate} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {fact, type Panel, withQuery} from '#web'
 import {officialsPath} from '../official/official.ts'
@@ -42,7 +42,7 @@ export function unitPage(read: UnitPageData, ability: Ability, lang: Lang, t: Tr
     states: describeStates(states, named, lang, t),
     mistake: states[0]?.validFrom && can(ability, 'move', 'Unit', unit) ? `${pathOf(unit.id)}/mistake` : null,
     panels: read.panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
     open: may('open') ? {href: `${unitsPath}/new?parent=${unit.id}`, label: t('personnel.unit.open')} : null,
     menu: verbs.flatMap((verb) =>
       may(verb)

@@ -2,14 +2,14 @@ import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, sumCounts} from '#lib'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Day, readThaiDate, searchText} from '#thai'
+import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
 import {type Ctx, idParam, loadRecordPanels, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
 import {resolveOfficialScope} from '../official/list/list.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {loadOfficialCounts} from '../official/search/index.ts'
 import {actingPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
-import {allUnits, listUnitStates, listUnitsOnDate, visibleUnit} from './unit.store.ts'
+import {allUnits, findVisibleUnit, listUnitStates, listUnitsOnDate} from './unit.store.ts'
 import {parentColumnByTree, type Unit, type UnitTree, unitsPath, unitTrees} from './unit.ts'
 import {sortSiblingUnits} from './unit-directory.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
@@ -105,11 +105,11 @@ function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): Un
   const link = parentColumnByTree[params.tree]
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   const children = Map.groupBy(units, (unit) => (unit[link] !== null && byId.has(unit[link]) ? unit[link] : null))
-  const sought = searchText(params.text)
+  const sought = buildNormalisedSearchText(params.text)
   const other = params.tree === 'belongs-to' ? 'reportsToId' : 'parentId'
   const nodeOf = (unit: Unit, depth: number): UnitNode | null => {
     const below = sortSiblingUnits(children.get(unit.id) ?? []).flatMap((child) => nodeOf(child, depth + 1) ?? [])
-    const isFound = sought === '' || searchText(unit.name, unit.abbreviation ?? '').includes(sought)
+    const isFound = sought === '' || buildNormalisedSearchText(unit.name, unit.abbreviation ?? '').includes(sought)
     if (!isFound && below.length === 0) return null
     const own = people ? (people.get(unit.id) ?? null) : null
     const elsewhere = unit[other] === unit[link] ? null : (byId.get(unit[other] ?? '')?.name ?? null)
@@ -203,7 +203,7 @@ async function countVisibleStaff({db}: Pick<Deps, 'db'>, ability: Ability): Prom
 
 async function showUnit(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const unit = orNotFound(await visibleUnit(deps.db, caller.ability, idParam(ctx)))
+  const unit = orNotFound(await findVisibleUnit(deps.db, caller.ability, idParam(ctx)))
   const units = await allUnits(deps.db)
   const unitName = (id: string) => units.find((each) => each.id === id)?.name ?? ''
   const read = {

@@ -23,7 +23,7 @@ const unitsById = cachedQuery((db: Reader) => db.selectFrom('unit').selectAll().
 export const allUnits = (db: Reader): Promise<Unit[]> => unitsById(db, {})
 
 /** Loads a unit. Returns undefined both if the unit does not exist and if the user may not see it. */
-export const visibleUnit = (db: Reader, ability: Ability, id: string): Promise<Unit | undefined> =>
+export const findVisibleUnit = (db: Reader, ability: Ability, id: string): Promise<Unit | undefined> =>
   db
     .selectFrom('unit')
     .selectAll()
@@ -32,7 +32,7 @@ export const visibleUnit = (db: Reader, ability: Ability, id: string): Promise<U
     .executeTakeFirst()
 
 /** Those of these units that the reader may read, by id. */
-export async function visibleUnits(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Unit>> {
+export async function loadVisibleUnitsById(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Unit>> {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('unit')

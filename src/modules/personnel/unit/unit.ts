@@ -3,7 +3,7 @@
 
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {UnitStateTable, UnitTable} from '../tables.ts'
 
 export const unitKinds = ['province', 'provincial-office', 'agency', 'district-office', 'group', 'audit-unit'] as const
@@ -59,8 +59,8 @@ type Place = Pick<UnitState, 'parentId' | 'reportsToId'>
  * `latest` is the first day of the present state, null if that is not known.
  */
 export function validateUnitChangeDate(since: Day, latest: Day | null, today: Day): Problem | null {
-  if (since > today) return problemAt('since', 'personnel.unit.dayAhead', {today})
-  if (latest !== null && since < latest) return problemAt('since', 'personnel.unit.dayBeforeLast', {latest})
+  if (since > today) return buildFieldError('since', 'personnel.unit.dayAhead', {today})
+  if (latest !== null && since < latest) return buildFieldError('since', 'personnel.unit.dayBeforeLast', {latest})
   return null
 }
 
@@ -81,13 +81,13 @@ export function validateUnitPlacement(
   ] as const) {
     const found = units.find((each) => each.id === above)
     if (!found || found.closedOn !== null || found.provinceId !== unit.provinceId)
-      problems.push(problemAt(field, 'form.choiceUnknown'))
+      problems.push(buildFieldError(field, 'form.choiceUnknown'))
     else if (collectUnitSubtree(units, unit.id, tree).has(found.id))
-      problems.push(problemAt(field, `personnel.unit.circle.${tree}`))
+      problems.push(buildFieldError(field, `personnel.unit.circle.${tree}`))
   }
   const reports = units.find((each) => each.id === reportsToId)
   if (unit.kind === 'audit-unit' && reports && reports.kind !== 'province')
-    problems.push(problemAt('reportsToId', 'personnel.unit.auditReportsToGovernor'))
+    problems.push(buildFieldError('reportsToId', 'personnel.unit.auditReportsToGovernor'))
   return problems
 }
 
@@ -99,4 +99,4 @@ export const isUnitNameTaken = (units: readonly Unit[], unit: Pick<Unit, 'id' | 
   )
 
 /** The CSV of Mukdahan province's units, supplied with Mukda as an example for other provinces. */
-export const shippedUnits = new URL('./units-mukdahan.csv', import.meta.url)
+export const exampleUnitsCsvUrl = new URL('./units-mukdahan.csv', import.meta.url)

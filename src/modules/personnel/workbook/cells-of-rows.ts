@@ -1,9 +1,9 @@
 // Reads the texts of some rows of a workbook again, for rows that are refused.
 import {runInWorker} from '#lib/sheets'
-import type {PlainTable} from '#lib/tables'
+import type {ImportedTableExtract} from '#lib/tables'
 import type {WorkbookParseOptions} from './read-officials.ts'
 
-export type CellsTask = WorkbookParseOptions & {bytes: Uint8Array; rows: readonly number[]}
+export type ReadWorkbookCellsTask = WorkbookParseOptions & {bytes: Uint8Array; rows: readonly number[]}
 
 const worker = new URL('./cells-of-rows.worker.ts', import.meta.url)
 
@@ -11,5 +11,5 @@ const worker = new URL('./cells-of-rows.worker.ts', import.meta.url)
  * Rereads the cells of the given workbook rows in a worker thread.
  * @throws Refusal `too-large` or `invalid` if the file cannot be read
  */
-export const readWorkbookRowCells = (task: CellsTask): Promise<PlainTable> =>
-  runInWorker<CellsTask, never, PlainTable>(worker, task)
+export const readWorkbookRowCells = (task: ReadWorkbookCellsTask): Promise<ImportedTableExtract> =>
+  runInWorker<ReadWorkbookCellsTask, never, ImportedTableExtract>(worker, task)

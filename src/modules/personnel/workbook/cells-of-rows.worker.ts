@@ -2,10 +2,10 @@
 
 import {serveWorkerTasks} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import type {PlainTable} from '#lib/tables'
-import type {CellsTask} from './cells-of-rows.ts'
-import {officialsTable} from './read-officials.ts'
+import type {ImportedTableExtract} from '#lib/tables'
+import type {ReadWorkbookCellsTask} from './cells-of-rows.ts'
+import {readOfficialsTable} from './read-officials.ts'
 
-await serveWorkerTasks<CellsTask, never, PlainTable>(async ({bytes, rows, ...options}) =>
-  officialsTable(await parseSheets(bytes), options).plain(rows),
+await serveWorkerTasks<ReadWorkbookCellsTask, never, ImportedTableExtract>(async ({bytes, rows, ...options}) =>
+  readOfficialsTable(await parseSheets(bytes), options).plain(rows),
 )

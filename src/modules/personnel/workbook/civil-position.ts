@@ -2,9 +2,9 @@
 // no type or level.
 
 import {type CellProblem, isBlankOrDash} from '#lib/tables'
-import {plainNumber} from '#thai'
+import {normaliseIdentifierNumber} from '#thai'
 import {civilServant, type PersonnelType} from '../official/official.ts'
-import {type PositionLevel, type PositionType, typeOfLevel} from '../position/position-level.ts'
+import {inferPositionTypeFromLevel, type PositionLevel, type PositionType} from '../position/position-level.ts'
 import {personnelColumnHeading} from './columns.ts'
 import {invalidCell, readOptionalText, workbookMessage} from './read-cell.ts'
 import {missingCellMessage} from './read-person.ts'
@@ -41,7 +41,7 @@ type CivilPosition = {
 export function readCivilPosition(row: FieldCells): CivilPosition {
   const {cell, take, has} = row
   const personnelType = take('personnelType', readPersonnelTypeCell(cell('personnelType')))
-  const positionNumber = take('positionNumber', readOptionalText(plainNumber(cell('positionNumber'))))
+  const positionNumber = take('positionNumber', readOptionalText(normaliseIdentifierNumber(cell('positionNumber'))))
   const positionTitle = take('positionTitle', readOptionalText(cell('positionTitle')))
   const known = {personnelType, positionNumber, positionTitle}
   if (personnelType !== undefined && personnelType !== civilServant) {
@@ -51,7 +51,8 @@ export function readCivilPosition(row: FieldCells): CivilPosition {
   const written = take('positionType', readPositionTypeCell(cell('positionType')))
   const level = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
   const positionLevel = level === null ? null : level?.level
-  const coded = level?.type ?? (has('positionType') || !positionLevel ? null : typeOfLevel(positionLevel))
+  const coded =
+    level?.type ?? (has('positionType') || !positionLevel ? null : inferPositionTypeFromLevel(positionLevel))
   const fields = {...known, positionType: written === null ? coded : written, positionLevel}
   const unfilled = personnelType === undefined ? [] : refuseUnfilled(row, fields)
   return {fields, unfilled, typeFromLevel: coded !== null && !has('positionType')}
@@ -88,7 +89,7 @@ function whyUnfilled(field: CivilField, type: PositionType | null, level: Positi
  * Builds the problems for a row's missing position fields. Use it once the official is known to be a civil servant with
  * no stored values for them.
  */
-export function missingPositionFieldProblems({row, official, unfilled}: ParsedOfficialRow): CellProblem[] {
+export function listMissingPositionFieldProblems({row, official, unfilled}: ParsedOfficialRow): CellProblem[] {
   return civilFields
     .filter((field) => unfilled.includes(field))
     .map((field) => {

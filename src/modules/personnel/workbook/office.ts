@@ -1,14 +1,14 @@
 // Determines which office's saved import choices apply to a personnel table that a user uploads.
 import type {Actor, Reader} from '#core'
 import type {ImportScope} from '#services/imports'
-import {registrars} from '../abilities.ts'
+import {personnelRegisterRoles} from '../abilities.ts'
 import {allUnits} from '../unit/unit.store.ts'
 
 /** Lists the ids of the units over which the user has a registrar role. */
-export const editableUnits = ({grants}: Actor): string[] => [
+export const listHrManagedUnitIds = ({grants}: Actor): string[] => [
   ...new Set(
     grants.flatMap(({role, scopeKind, scopeId}) =>
-      scopeKind === 'unit' && scopeId !== null && registrars.some((each) => each === role) ? scopeId : [],
+      scopeKind === 'unit' && scopeId !== null && personnelRegisterRoles.some((each) => each === role) ? scopeId : [],
     ),
   ),
 ]
@@ -18,7 +18,7 @@ export const editableUnits = ({grants}: Actor): string[] => [
  * unit, so they use the province's.
  */
 export async function findUploaderOffice(db: Reader, actor: Actor): Promise<ImportScope> {
-  const [firstEditable] = editableUnits(actor).sort()
+  const [firstEditable] = listHrManagedUnitIds(actor).sort()
   return {
     area: 'personnel',
     unitId: firstEditable ?? (await allUnits(db)).find(({kind}) => kind === 'province')?.id ?? null,

@@ -1,5 +1,5 @@
 // The personnel workbook as offices keep it: what its columns are called, and what they hold.
-import type {Column, TableForm} from '#lib/tables'
+import type {Column, ImportTableDefinition} from '#lib/tables'
 import {addYears, cleanText, type Day, readTitle} from '#thai'
 import {type PersonnelColumnField, personnelWorkbookColumns} from './columns.ts'
 import {isWholeName, splitNameCell, splitTitleAndName} from './name-parts.ts'
@@ -12,13 +12,13 @@ import {
   staffCategoryVocabulary,
 } from './position-vocabulary.ts'
 import type {ImportUnit} from './unit-lookup.ts'
-import {unitVocabularies} from './unit-vocabulary.ts'
+import {buildUnitVocabularies} from './unit-vocabulary.ts'
 
 /**
  * The fields read from a personnel workbook. `besideName` is not a column, but any text that follows a name in its
  * cell.
  */
-export type TableField = PersonnelColumnField | 'wholeName' | 'besideName'
+export type PersonnelImportField = PersonnelColumnField | 'wholeName' | 'besideName'
 
 const day = '(?:วัน|วันที่|วดป|วันเดือนปี)?(?:ที่)?'
 
@@ -109,7 +109,7 @@ export const alternativePersonnelHeadings = {
   status: ['สถานะการปฏิบัติงาน', 'สถานะการปฏิบัติราชการ', 'สถานะปัจจุบัน', 'สถานภาพ', 'status', 'per_status'],
 } satisfies Record<PersonnelColumnField | 'wholeName', Column['also']>
 
-type Split = NonNullable<Column<TableField>['split']>
+type Split = NonNullable<Column<PersonnelImportField>['split']>
 
 const splitFirstName: Split = (text, beside) => {
   if (beside('surname') === undefined) return splitNameCell(text, beside('title'))
@@ -129,12 +129,15 @@ const splitPositionTitle: Split = (text, beside) => {
 const minAge = 15
 const maxAge = 75
 
-export function officialsForm(units: readonly ImportUnit[], today: Day): TableForm<TableField> {
-  const {unit, group} = unitVocabularies(units)
-  const inService: Column<TableField>['fits'] = (day, beside) =>
+export function buildPersonnelImportFormat(
+  units: readonly ImportUnit[],
+  today: Day,
+): ImportTableDefinition<PersonnelImportField> {
+  const {unit, group} = buildUnitVocabularies(units)
+  const inService: Column<PersonnelImportField>['fits'] = (day, beside) =>
     day <= addYears(today, 1) && day >= addYears(beside('birthDate') ?? addYears(today, -maxAge), minAge)
-  const ofCivilServants: Column<TableField>['applies'] = ({personnelType}) => mayHaveLevel(personnelType)
-  const specs: Record<PersonnelColumnField, Omit<Column<TableField>, 'field' | 'heading'>> = {
+  const ofCivilServants: Column<PersonnelImportField>['applies'] = ({personnelType}) => mayHaveLevel(personnelType)
+  const specs: Record<PersonnelColumnField, Omit<Column<PersonnelImportField>, 'field' | 'heading'>> = {
     nationalId: {kind: 'nationalId', key: true, unique: true},
     title: {kind: 'text', holds: (text) => readTitle(text).ok},
     firstName: {kind: 'text', key: true, split: splitFirstName},
@@ -159,7 +162,7 @@ export function officialsForm(units: readonly ImportUnit[], today: Day): TableFo
     email: {kind: 'email'},
     status: {kind: officialStatusVocabulary},
   }
-  const wholeName: Column<TableField> = {
+  const wholeName: Column<PersonnelImportField> = {
     field: 'wholeName',
     heading: 'ชื่อ-นามสกุล',
     also: ['ชื่อ-สกุล', ...alternativePersonnelHeadings.wholeName],

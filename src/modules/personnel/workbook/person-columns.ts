@@ -20,5 +20,5 @@ export const personColumns: readonly Column[] = [
   {field: 'surname', heading: 'นามสกุล', also: ['สกุล'], kind: 'text', key: true},
 ]
 
-export const nameInRow = ({name, surname}: Partial<Record<string, string>>): string =>
+export const joinImportRowName = ({name, surname}: Partial<Record<string, string>>): string =>
   [name, surname].filter(Boolean).join(' ')

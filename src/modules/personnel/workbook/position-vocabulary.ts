@@ -3,10 +3,10 @@ import {createObjectCache} from '#lib'
 import {
   isBlankOrDash,
   joinThaiLineBreaks,
+  normaliseForMatching,
   sortChoicesBySimilarity,
   type UnknownValueError,
   type Vocabulary,
-  wordKey,
 } from '#lib/tables'
 import {cleanText} from '#thai'
 import {formatPositionLevel, personnelTypes, readPersonnelType} from '../official/official.ts'
@@ -47,14 +47,15 @@ export const staffCategoryVocabulary: Vocabulary = {
   inTitle: (title) =>
     /ข้าราชการ|ชั่วคราว|จ้างเหมา/.test(title) ? [] : personnelTypes.filter((kind) => title.includes(kind)),
   read: (value, within): string | UnknownValueError =>
-    unsupportedCategoryPattern.test(wordKey(value))
+    unsupportedCategoryPattern.test(normaliseForMatching(value))
       ? {
           problem: workbookMessage('personnelType.notKept', {value}),
           hint: workbookMessage('personnelType.nothingToDo'),
           alone: true,
         }
       : kinds.read(value, within),
-  inLine: (line) => (unsupportedCategoryPattern.test(wordKey(line)) ? [line] : (kinds.inLine?.(line) ?? [])),
+  inLine: (line) =>
+    unsupportedCategoryPattern.test(normaliseForMatching(line)) ? [line] : (kinds.inLine?.(line) ?? []),
 }
 
 const levels = positionTypes.flatMap((type) =>

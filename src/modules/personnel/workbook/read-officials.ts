@@ -2,7 +2,7 @@
 import {formatCellAsText, type Sheet} from '#lib/sheets'
 import {type ImportAnswers, readTable, type TableRow} from '#lib/tables'
 import {type Day, fullName} from '#thai'
-import {officialsForm, type TableField} from './officials-form.ts'
+import {buildPersonnelImportFormat, type PersonnelImportField} from './officials-form.ts'
 import {createOfficialRowParser} from './read-row.ts'
 import type {ParsedOfficialRow, RefusedRow, WorkbookReading} from './reading.ts'
 import type {ImportUnit} from './unit-lookup.ts'
@@ -20,8 +20,8 @@ type RowHandler = {good(row: ParsedOfficialRow): void; refused(row: RefusedRow):
 /** The result of parsing a workbook, without its rows. */
 export type WorkbookParseSummary = Pick<WorkbookReading, 'read' | 'warnings' | 'table'>
 
-export const officialsTable = (sheets: readonly Sheet[], options: WorkbookParseOptions) =>
-  readTable(sheets, officialsForm(options.units, options.today), options)
+export const readOfficialsTable = (sheets: readonly Sheet[], options: WorkbookParseOptions) =>
+  readTable(sheets, buildPersonnelImportFormat(options.units, options.today), options)
 
 /** Reads all rows. It needs no database and changes nothing. */
 export function parseOfficialSheets(sheets: readonly Sheet[], options: WorkbookParseOptions): WorkbookReading {
@@ -49,7 +49,7 @@ export function readEachOfficial(
   options: WorkbookParseOptions,
   taker: RowHandler,
 ): WorkbookParseSummary {
-  const {reading, rows} = officialsTable(sheets, options)
+  const {reading, rows} = readOfficialsTable(sheets, options)
   const frame: WorkbookParseSummary = {read: rows.length, warnings: [], table: reading}
   const readRow = createOfficialRowParser(options)
   for (const row of rows) {
@@ -62,7 +62,7 @@ export function readEachOfficial(
   return frame
 }
 
-const personIn = ({written: {title, firstName, surname, nationalId}}: TableRow<TableField>) => ({
+const personIn = ({written: {title, firstName, surname, nationalId}}: TableRow<PersonnelImportField>) => ({
   name: fullName({
     title: formatCellAsText(title),
     firstName: formatCellAsText(firstName),

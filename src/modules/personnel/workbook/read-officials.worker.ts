@@ -1,6 +1,6 @@
 // The worker thread of `readOfficialsFile`. It sends rows while it reads others, so that it never holds all of them.
 
-import {sendInPieces, serveWorkerTasks} from '#lib/sheets'
+import {createBatchedSender, serveWorkerTasks} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {readEachOfficial, type WorkbookParseSummary} from './read-officials.ts'
 import type {ParsedRowBatch, WorkbookParseTask} from './read-officials-file.ts'
@@ -8,8 +8,8 @@ import type {ParsedOfficialRow, RefusedRow} from './reading.ts'
 
 await serveWorkerTasks<WorkbookParseTask, ParsedRowBatch, WorkbookParseSummary>(async ({bytes, ...options}, send) => {
   const sheets = await parseSheets(bytes)
-  const good = sendInPieces<ParsedOfficialRow>((rows) => send({rows}))
-  const refused = sendInPieces<RefusedRow>((rows) => send({refused: rows}))
+  const good = createBatchedSender<ParsedOfficialRow>((rows) => send({rows}))
+  const refused = createBatchedSender<RefusedRow>((rows) => send({refused: rows}))
   const frame = readEachOfficial(sheets, options, {good: good.add, refused: refused.add})
   good.end()
   refused.end()

@@ -2,15 +2,15 @@
 import {isBlankOrDash} from '#lib/tables'
 import {readBaht} from '#thai'
 import {civilServant, type PersonnelType, personnelTypes, readPersonnelType} from '../official/official.ts'
-import {atWork, type OfficialStatus, officialStatuses, readOfficialStatus} from '../official/official-status.ts'
+import {atWorkStatus, type OfficialStatus, officialStatuses, readOfficialStatus} from '../official/official-status.ts'
 import {
+  inferPositionTypeFromLevel,
   levelsByPositionType,
   type PositionLevel,
   type PositionType,
   positionTypes,
   readPositionLevel,
   readPositionType,
-  typeOfLevel,
 } from '../position/position-level.ts'
 import {type CellParseResult, invalidCell, validCell, workbookMessage} from './read-cell.ts'
 import {missingCellMessage} from './read-person.ts'
@@ -25,7 +25,7 @@ export function readPersonnelTypeCell(text: string): CellParseResult<PersonnelTy
 }
 
 export function readStatusCell(text: string): CellParseResult<OfficialStatus> {
-  const status = isBlankOrDash(text) ? atWork : readOfficialStatus(text)
+  const status = isBlankOrDash(text) ? atWorkStatus : readOfficialStatus(text)
   if (status) return validCell(status)
   return invalidCell(
     workbookMessage('status.unknown', {value: text}),
@@ -58,7 +58,7 @@ export function readLevelCell(
  * that type. Otherwise the hint lists all types.
  */
 export function missingPositionTypeError(level: PositionLevel | null) {
-  const only = level === null ? null : typeOfLevel(level)
+  const only = level === null ? null : inferPositionTypeFromLevel(level)
   const hint = only
     ? workbookMessage('positionType.ofLevel', {level: level!, type: only})
     : workbookMessage('choices', {choices: positionTypes.join(', ')})

@@ -17,7 +17,7 @@ import {
 } from './read-person.ts'
 import {readSalaryCell, readStatusCell} from './read-position.ts'
 import type {OfficialField, ParsedOfficial, ParsedOfficialRow} from './reading.ts'
-import {type FieldCells, rowCells} from './row-cells.ts'
+import {createRowCellReader, type FieldCells} from './row-cells.ts'
 import type {ImportUnit} from './unit-lookup.ts'
 
 const maxAgeYears = 100
@@ -80,7 +80,7 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
   const groups = new Set(units.filter(isGroup).map(({id}) => id))
   const presentIn = presentFields()
   return (row: TableRow<PersonnelColumnField | 'besideName'>): RowOutcome => {
-    const cells = rowCells(row)
+    const cells = createRowCellReader(row)
     const {cell, take, has, problems, warnings} = cells
     if (row.alone) return {read: null, problems, warnings}
     const position = readCivilPosition(cells)

@@ -45,7 +45,7 @@ export type ParsedOfficialRow = {
   groupOpen: boolean
   /**
    * The fields required for a civil servant that this row lacks. They are errors only if the official is a civil
-   * servant (see `missingPositionFieldProblems`).
+   * servant (see `listMissingPositionFieldProblems`).
    */
   unfilled: readonly OfficialField[]
 }

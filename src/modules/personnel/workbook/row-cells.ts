@@ -18,7 +18,12 @@ export type FieldCells = {
 
 type RowCells = FieldCells & {problems: CellProblem[]; warnings: ImportRemark[]}
 
-export function rowCells({place: row, values, written, problems: found}: TableRow<PersonnelColumnField>): RowCells {
+export function createRowCellReader({
+  place: row,
+  values,
+  written,
+  problems: found,
+}: TableRow<PersonnelColumnField>): RowCells {
   const problems = [...found]
   const warnings: ImportRemark[] = []
   return {

@@ -1,5 +1,5 @@
 // Finds units by name. It recognises common informal names and abbreviations, but does no fuzzy matching.
-import {wordKey} from '#lib/tables'
+import {normaliseForMatching} from '#lib/tables'
 import {cleanText} from '#thai'
 import {isGroup} from '../unit/unit.ts'
 
@@ -26,9 +26,9 @@ const expansions: readonly [RegExp, string][] = [
 ]
 
 export const expandUnitName = (text: string): string =>
-  wordKey(expansions.reduce((word, [short, whole]) => word.replace(short, whole), cleanText(text)))
+  normaliseForMatching(expansions.reduce((word, [short, whole]) => word.replace(short, whole), cleanText(text)))
 
-export function unitLookup(units: readonly ImportUnit[]) {
+export function createUnitLookup(units: readonly ImportUnit[]) {
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   function above(unit: ImportUnit): ImportUnit[] {
     const found: ImportUnit[] = []
@@ -45,12 +45,16 @@ export function unitLookup(units: readonly ImportUnit[]) {
     const keyed = units.flatMap((unit) => [...new Set(keysOf(unit))].filter(Boolean).map((key) => ({key, unit})))
     return new Map([...Map.groupBy(keyed, ({key}) => key)].map(([key, some]) => [key, some.map(({unit}) => unit)]))
   }
-  const exact = index(({name, abbreviation}) => [wordKey(name), expandUnitName(name), wordKey(abbreviation ?? '')])
+  const exact = index(({name, abbreviation}) => [
+    normaliseForMatching(name),
+    expandUnitName(name),
+    normaliseForMatching(abbreviation ?? ''),
+  ])
   const called = index((unit) => (isGroup(unit) ? groupKeys(unit, officeOf(unit)) : officeKeys(unit, provinceOf(unit))))
   const stems = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [stemOf(unit)]))
   const offices = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [expandUnitName(unit.name)]))
   const find = (text: string) =>
-    [exact, called].map((it) => it.get(wordKey(text)) ?? it.get(expandUnitName(text))).find(Boolean)
+    [exact, called].map((it) => it.get(normaliseForMatching(text)) ?? it.get(expandUnitName(text))).find(Boolean)
   return {
     byId,
     above,
@@ -61,7 +65,7 @@ export function unitLookup(units: readonly ImportUnit[]) {
     named: (text: string): readonly ImportUnit[] =>
       find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
     /** Finds the offices whose abbreviation, without its province suffix, equals the text. */
-    abbreviated: (text: string): readonly ImportUnit[] => stems.get(wordKey(text)) ?? [],
+    abbreviated: (text: string): readonly ImportUnit[] => stems.get(normaliseForMatching(text)) ?? [],
     /** Finds the offices whose full names occur in a sentence. */
     mentioned(text: string): ImportUnit[] {
       const sentence = expandUnitName(text)
@@ -72,7 +76,8 @@ export function unitLookup(units: readonly ImportUnit[]) {
   }
 }
 
-const stemOf = ({abbreviation}: ImportUnit): string => wordKey(abbreviation?.replace(/\.[^.]+\.?$/, '') ?? '')
+const stemOf = ({abbreviation}: ImportUnit): string =>
+  normaliseForMatching(abbreviation?.replace(/\.[^.]+\.?$/, '') ?? '')
 
 /**
  * Lists the lookup keys of an office: its name with and without the province, and with and without the word for

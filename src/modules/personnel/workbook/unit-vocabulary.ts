@@ -1,8 +1,8 @@
 // Vocabularies that resolve the names of offices and groups in workbook cells to unit ids.
-import {nearestNames, type UnknownValueError, type Vocabulary} from '#lib/tables'
+import {findSimilarNames, type UnknownValueError, type Vocabulary} from '#lib/tables'
 import {isGroup} from '../unit/unit.ts'
 import {workbookMessage} from './read-cell.ts'
-import {expandUnitName, type ImportUnit, unitLookup} from './unit-lookup.ts'
+import {createUnitLookup, expandUnitName, type ImportUnit} from './unit-lookup.ts'
 
 /** Converts units for an import, marking those that are closed or that the uploading user may not use. */
 export const toImportUnits = (
@@ -31,8 +31,8 @@ const stripSubheading = (text: string) =>
  * Builds the vocabularies of the two unit columns. `unit` accepts an office, or a group whose name is unique; `group`
  * accepts a group within the row's unit.
  */
-export function unitVocabularies(units: readonly ImportUnit[]): {unit: Vocabulary; group: Vocabulary} {
-  const lookup = unitLookup(units)
+export function buildUnitVocabularies(units: readonly ImportUnit[]): {unit: Vocabulary; group: Vocabulary} {
+  const lookup = createUnitLookup(units)
   const usable = units.filter(({barred}) => !barred)
   const choiceOf = (unit: ImportUnit) => ({
     value: unit.id,
@@ -46,7 +46,7 @@ export function unitVocabularies(units: readonly ImportUnit[]): {unit: Vocabular
     const alike =
       ++compared > maxSuggestionLookups
         ? []
-        : nearestNames(expandUnitName(text), [...new Set(among.map(({name}) => name))])
+        : findSimilarNames(expandUnitName(text), [...new Set(among.map(({name}) => name))])
     const abbreviated = lookup.abbreviated(text).filter((unit) => among.includes(unit))
     const names = [...new Set([...abbreviated.map(({name}) => name), ...alike])]
     const near = names.flatMap((name) => among.filter((unit) => unit.name === name))

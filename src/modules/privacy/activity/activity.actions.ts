@@ -9,16 +9,16 @@ import {lawfulBases, listProcessingActivities} from './activity.ts'
 const longTextOptions = {rows: 3, help: true} as const
 
 export const processingActivityFields = {
-  name: field.omissible(field.text(240)),
-  whom: field.omissible(field.textarea(1000, longTextOptions)),
-  held: field.omissible(field.textarea(2000, longTextOptions)),
+  name: field.asRemovableField(field.text(240)),
+  whom: field.asRemovableField(field.textarea(1000, longTextOptions)),
+  held: field.asRemovableField(field.textarea(2000, longTextOptions)),
   purpose: field.textarea(2000, longTextOptions),
   basis: field.radios(lawfulBases, 'processing.basis'),
   law: field.textarea(1000, {...longTextOptions, optional: true}),
   recipients: field.textarea(2000, longTextOptions),
   keeping: field.textarea(1000, longTextOptions),
   safeguards: field.textarea(2000, {...longTextOptions, optional: true}),
-  ended: field.omissible(field.checkbox({optional: true})),
+  ended: field.asRemovableField(field.checkbox({optional: true})),
 }
 
 /**

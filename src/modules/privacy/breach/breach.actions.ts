@@ -25,17 +25,17 @@ import type {
 } from './breach.fields.ts'
 import {
   breachNoticeTemplate,
+  breachSupplementArchiveReason,
   dataSubjectNotificationTemplate,
   sentBreachSupplementTemplate,
-  supplementReason,
 } from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {
+  addHoursToInstant,
   type BreachStepName,
   type BreachTable,
   breachSteps,
   breachSubject,
-  hoursLater,
   listUnwrittenNoticeParts,
   noticeCompletedOn,
 } from './breach.ts'
@@ -103,7 +103,10 @@ async function columnsOf(
   knownBefore: string,
 ) {
   const knownAt = knownOn && knownTime ? bangkokInstant(knownOn, knownTime) : knownBefore
-  const dueAt = hoursLater(knownAt, (await loadBreachTimeLimits(deps, tx.db))('noticeHours', bangkokDay(knownAt)))
+  const dueAt = addHoursToInstant(
+    knownAt,
+    (await loadBreachTimeLimits(deps, tx.db))('noticeHours', bangkokDay(knownAt)),
+  )
   return {...facts, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
 }
 
@@ -144,7 +147,7 @@ async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partia
   const sent = {...changes, lastSentOn: on, completedOn, partsMissing: JSON.stringify(missing)}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
   const template = row.notifiedAt ? sentBreachSupplementTemplate : breachNoticeTemplate
-  await archiveIssuedDocument(tx, deps, template, row.id, {on, reason: row.notifiedAt && supplementReason})
+  await archiveIssuedDocument(tx, deps, template, row.id, {on, reason: row.notifiedAt && breachSupplementArchiveReason})
   const record = {subject: breachSubject, subjectId: row.id, unitId: row.unitId}
   await attachSignedOriginal(tx, deps, {kind: template.name, subjectId: row.id, record}, {scan, signerChanges})
 }

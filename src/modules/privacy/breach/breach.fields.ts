@@ -3,7 +3,7 @@ import type {Tx} from '#core'
 import type {OriginalInput} from '#services/documents'
 import {bangkokDay, bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
-import {choices, problemAt, requiredText, thaiDate} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, requiredText, thaiDate} from '#web/fields'
 import {type BreachTable, breachKinds, breachRiskLevels, hasInstantPassed} from './breach.ts'
 
 const longText = field.textarea(4000, {rows: 3, optional: true, help: true})
@@ -16,7 +16,7 @@ const time = field.custom(
 )
 
 export const boundedDateField = (first: Day, today: Day) =>
-  field.parsedBy(
+  field.withSchema(
     field.actDay(),
     thaiDate().superRefine((day, context) => {
       if (day > today) context.addIssue({code: 'custom', message: 'privacy.ahead'})
@@ -26,11 +26,11 @@ export const boundedDateField = (first: Day, today: Day) =>
 
 export const breachDetailFields = {
   title: field.text(240, {help: true}),
-  knownOn: field.omissible(field.actDay()),
-  knownTime: field.omissible(time),
-  kinds: field.parsedBy(
+  knownOn: field.asRemovableField(field.actDay()),
+  knownTime: field.asRemovableField(time),
+  kinds: field.withSchema(
     field.checkboxes(breachKinds, 'dataBreach.kinds'),
-    choices(breachKinds).refine((some) => some.length > 0, 'form.choiceRequired'),
+    multipleChoiceSchema(breachKinds).refine((some) => some.length > 0, 'form.choiceRequired'),
   ),
   risk: field.radios(breachRiskLevels, 'dataBreach.risk', {help: true}),
   riskReason: longText,
@@ -70,10 +70,10 @@ export const validateBreachDetails = (
   moment: Moment,
 ) => [
   ...(knownOn && knownTime && !hasInstantPassed(bangkokInstant(knownOn, knownTime), moment)
-    ? [problemAt('knownTime', 'privacy.ahead')]
+    ? [buildFieldError('knownTime', 'privacy.ahead')]
     : []),
-  ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
-  ...(risk === 'none' && row?.notifiedAt ? [problemAt('risk', 'dataBreach.problem.notified')] : []),
+  ...(risk === 'none' && riskReason === null ? [buildFieldError('riskReason', 'dataBreach.problem.noRisk')] : []),
+  ...(risk === 'none' && row?.notifiedAt ? [buildFieldError('risk', 'dataBreach.problem.notified')] : []),
 ]
 
 /**
@@ -87,7 +87,7 @@ export function validateNoticeCompletionDate(
   if (!completedOn || !notifiedAt || !lastSentOn) return []
   const from = bangkokDay(notifiedAt)
   const isBetween = from <= completedOn && completedOn <= lastSentOn
-  return isBetween ? [] : [problemAt('completedOn', 'dataBreach.problem.completedOn', {from, to: lastSentOn})]
+  return isBetween ? [] : [buildFieldError('completedOn', 'dataBreach.problem.completedOn', {from, to: lastSentOn})]
 }
 
 export function validateBreachNotice(
@@ -97,10 +97,10 @@ export function validateBreachNotice(
 ) {
   if (!notifiedOn || !notifiedTime) return []
   const at = bangkokInstant(notifiedOn, notifiedTime)
-  if (!hasInstantPassed(at, moment)) return [problemAt('notifiedTime', 'privacy.ahead')]
-  if (at < row.knownAt) return [problemAt('notifiedTime', 'dataBreach.problem.early')]
+  if (!hasInstantPassed(at, moment)) return [buildFieldError('notifiedTime', 'privacy.ahead')]
+  if (at < row.knownAt) return [buildFieldError('notifiedTime', 'dataBreach.problem.early')]
   const due = {due: formatInstant(row.dueAt, 'th')}
   return at > row.dueAt && lateReason === null && !withoutReason
-    ? [problemAt('lateReason', 'dataBreach.problem.late', due)]
+    ? [buildFieldError('lateReason', 'dataBreach.problem.late', due)]
     : []
 }

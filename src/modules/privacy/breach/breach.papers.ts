@@ -2,13 +2,13 @@ import {type Deps, type Reader, translator} from '#core'
 import {notFound, readJson} from '#lib'
 import {headingBlock, textBlock} from '#services/approvals'
 import {
-  type Authorship,
+  type DocumentAuthorAccess,
   type DocumentTemplate,
   findSignedOriginal,
   listDocumentEditions,
   loadDocumentEdition,
+  parseArchivedLetterNumber,
   type RequireAuthor,
-  readArchivedLetter,
 } from '#services/documents'
 import {bangkokDateTime, bangkokDay, formatDay} from '#thai'
 import {buildPrivacyLetter, privacyDocumentView} from '../paper.ts'
@@ -41,7 +41,7 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
 export const breachPrintPages = {notice: 'notice', supplement: 'notice?draft=supplement', telling: 'telling'}
 
 const authorOf =
-  (page: string, stageOf: (row: BreachTable) => Authorship['stage']): RequireAuthor =>
+  (page: string, stageOf: (row: BreachTable) => DocumentAuthorAccess['stage']): RequireAuthor =>
   async (_, db, {ability}, id) => {
     const row = await breaches.require(db, ability, id, 'edit')
     if (row.destroyedOn) throw notFound()
@@ -50,17 +50,17 @@ const authorOf =
   }
 
 /** The reason with which a supplement is archived. */
-export const supplementReason = 'แจ้งข้อมูลเพิ่มเติม'
+export const breachSupplementArchiveReason = 'แจ้งข้อมูลเพิ่มเติม'
 
 /** Reads the first notice's number and date from the archive, because a breach stores only its latest number. */
 async function firstNoticeReference(db: Reader, id: string): Promise<string | null> {
   const notice = (await listDocumentEditions(db, 'breach-notice', id)).findLast(
-    ({reason}) => reason !== supplementReason,
+    ({reason}) => reason !== breachSupplementArchiveReason,
   )
   if (!notice) return null
   const original = await findSignedOriginal(db, notice.id)
   const {model} = await loadDocumentEdition(db, 'breach-notice', id, notice.edition)
-  const number = original?.letter ?? readArchivedLetter(model).letter
+  const number = original?.letter ?? parseArchivedLetterNumber(model).letter
   return number ? `ที่ ${number} ลงวันที่ ${formatDay(original?.signedOn ?? notice.issuedOn, 'th', 'long')}` : null
 }
 

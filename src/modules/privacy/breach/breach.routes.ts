@@ -2,7 +2,12 @@ import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound, readJson, shortIdCode} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showDestroyedRecord} from '#services/disposal'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
+  originalFields,
+  showIssuedDocument,
+} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions, wrongScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
@@ -21,7 +26,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {privacyCrumb} from '../privacy.ts'
 import * as act from './breach.actions.ts'
 import {
@@ -60,7 +65,7 @@ const pageWithDraft =
   (name: string, printPage: string) =>
   ({id}: BreachTable, t: Translate) => ({
     verb: t('privacy.save'),
-    callout: draftCallout(t, name, id, `${breachPath(id)}/papers/${printPage}`),
+    callout: buildDraftLinksNotice(t, name, id, `${breachPath(id)}/papers/${printPage}`),
   })
 
 function breachFormRoutes(router: Routes, deps: Deps): void {
@@ -145,7 +150,10 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     fields: {...breachNoticeFields, ...originalFields},
     page: pageWithDraft(breachNoticeTemplate.name, breachPrintPages.notice),
     questions: ({id}, {letter, notifiedOn}) =>
-      duplicateNumberQuestions(deps.db, letter, notifiedOn, {kind: breachNoticeTemplate.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, notifiedOn, {
+        kind: breachNoticeTemplate.name,
+        subjectId: id,
+      }),
     adapt: ({knownAt}) => ({notifiedOn: since(bangkokDay(knownAt))}),
     values: ({lateReason}) => ({notifiedOn: today(), lateReason}),
     check: (input, row) => validateBreachNotice(input, row, moment()),
@@ -155,7 +163,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     ...step('supplement'),
     fields: {...breachSupplementFields, ...originalFields},
     page: pageWithDraft(breachSupplementDraftTemplate.name, breachPrintPages.supplement),
-    questions: (_, {letter, lastSentOn}) => duplicateNumberQuestions(deps.db, letter, lastSentOn),
+    questions: (_, {letter, lastSentOn}) => listDuplicateRegistryNumberQuestions(deps.db, letter, lastSentOn),
     adapt: ({lastSentOn}) => ({lastSentOn: since(lastSentOn ?? '')}),
     values: () => ({lastSentOn: today()}),
     ...versioned(act.recordBreachSupplement),
@@ -184,7 +192,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     fields: {from: field.date(), to: field.date()},
     adapt: () => ({from: since(''), to: since('')}),
     values: ({knownAt}) => ({from: bangkokDay(knownAt), to: today()}),
-    check: ({from, to}) => (from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : []),
+    check: ({from, to}) => (from && to && to < from ? [buildFieldError('to', 'privacy.notBefore', {day: from})] : []),
     run: (tx, {id}, {from, to}) => act.attachBreachTrailExtract(tx, deps, id, from, to),
   })
   form('attach', {

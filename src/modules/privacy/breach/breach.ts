@@ -7,7 +7,7 @@ import {type PrivacyRecordColumns, privacyPath} from '../privacy.ts'
 
 export const breachKinds = ['confidentiality', 'integrity', 'availability'] as const
 export const breachRiskLevels = ['some', 'high', 'none'] as const
-export const noticeParts = ['nature', 'contact', 'effects', 'measures'] as const
+export const requiredBreachNoticeParts = ['nature', 'contact', 'effects', 'measures'] as const
 
 export type BreachTable = PrivacyRecordColumns & {
   title: string
@@ -32,7 +32,7 @@ export type BreachTable = PrivacyRecordColumns & {
   completedOn: Day | null
   letter: string | null
   lateReason: string | null
-  /** A JSON array of the `noticeParts` that were missing from the latest notice. */
+  /** A JSON array of the `requiredBreachNoticeParts` that were missing from the latest notice. */
   partsMissing: Json<string[]> | null
   toldOn: Day | null
   toldHow: string | null
@@ -50,11 +50,11 @@ export const breachSubject = 'DataBreach'
 export const breachesPath = `${privacyPath}/breaches`
 export const breachPath = (id: string): string => `${breachesPath}/${id}`
 
-export const hoursLater = (instant: string, hours: number): string => addMs(instant, hours * hourMs)
+export const addHoursToInstant = (instant: string, hours: number): string => addMs(instant, hours * hourMs)
 
 /** Lists the parts that a notice sent now would lack. The `nature` part also requires the number of people affected. */
 export const listUnwrittenNoticeParts = (row: BreachTable): string[] =>
-  noticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
+  requiredBreachNoticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
 
 export const listMissingNoticeParts = (row: BreachTable): string[] =>
   row.partsMissing === null ? listUnwrittenNoticeParts(row) : readJson(row.partsMissing)

@@ -4,7 +4,7 @@
 import {type Ability, type Reader, translator} from '#core'
 import {shortIdCode} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {type Disposable, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
 import {bangkokDay} from '#thai'
 import {breachRuleSubject} from '../rule-subject.store.ts'
 import {breaches} from './breach.store.ts'
@@ -46,7 +46,7 @@ async function findLastActivityDate(db: Reader, {id, knownAt, lastSentOn, toldOn
   return [...days, lastSentOn ?? '', toldOn ?? ''].reduce((one, other) => (other > one ? other : one))
 }
 
-export const disposableBreaches: Disposable = {
+export const disposableBreaches: DisposableRecordType = {
   subject: breachSubject,
   async ended(db, ability, until, id) {
     const rows = await selectUndestroyedBreaches(db, ability)

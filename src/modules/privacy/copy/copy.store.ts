@@ -1,7 +1,7 @@
 // Finds the rows about one person by inspecting the columns of the database's tables.
 
 import {type Expression, sql} from 'kysely'
-import {type Ability, anyTable, type Deps, type Reader, readSchemaLines, recordKinds} from '#core'
+import {type Ability, asUntypedDatabase, type Deps, type Reader, readSchemaLines, recordKinds} from '#core'
 import {selectReadableIds} from '#services/history'
 import {type DataCopyPermission, findTableActivity} from '../activity/activity.tables.ts'
 
@@ -83,7 +83,7 @@ function findOwnerColumn(
 
 async function loadCurrentRows(deps: Deps, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
   if (among.every(([, ids]) => ids.length === 0)) return []
-  const rows: PersonalDataRow[] = await anyTable(deps.db)
+  const rows: PersonalDataRow[] = await asUntypedDatabase(deps.db)
     .selectFrom(it.table as 'any')
     .selectAll()
     .where((where) => where.or(among.map(([column, ids]) => where(column, 'in', ids))))

@@ -2,9 +2,14 @@
 
 import {type Deps, readMessageAreas, recordKinds, translator} from '#core'
 import {once, readJson} from '#lib'
-import {describeDifference, describeEntryPayload, readableNationalId, servesElsewhere} from '#modules/personnel'
+import {
+  describeDifference,
+  describeEntryPayload,
+  servingElsewhereStatus,
+  tryDecryptNationalId,
+} from '#modules/personnel'
 import {loadApprovalKinds} from '#services/approvals'
-import {describeValue, findTrailFieldLabel, type RecordNames, subjectOfField} from '#services/history'
+import {findTrailFieldLabel, formatAuditFieldValue, getReferencedRecordType, type RecordNames} from '#services/history'
 import type {Lang} from '#thai'
 import {type CopiedTable, listCopiedTables, type PersonalDataRow} from './copy.store.ts'
 
@@ -129,9 +134,9 @@ function formatColumnValue(
   const value = row[column]
   const t = translator('th')
   if (value === null || value === '' || value === '[]') return null
-  if (column === 'nationalIdSealed') return readableNationalId(deps.keys, {nationalIdSealed: String(value)})
-  if (column === 'status' && row.isElsewhere) return servesElsewhere
-  if (column in referenceColumns) return names(subjectOfField(column) ?? '', String(value))
+  if (column === 'nationalIdSealed') return tryDecryptNationalId(deps.keys, {nationalIdSealed: String(value)})
+  if (column === 'status' && row.isElsewhere) return servingElsewhereStatus
+  if (column in referenceColumns) return names(getReferencedRecordType(column) ?? '', String(value))
   if (typeof value === 'number' && hundredthsColumnPattern.test(column)) return String(value / 100)
   if (booleanColumnPattern.test(column)) return t(value ? 'layout.yes' : 'layout.no')
   const list = parseIfJsonArray(value)
@@ -146,7 +151,13 @@ function formatColumnValue(
       .join(', ')
   const keyPrefix = valueMessagePrefixes[`${it.table}.${column}`]
   if (keyPrefix && isMessage(`${keyPrefix}.${value}`)) return t(`${keyPrefix}.${value}`)
-  const text = describeValue(column === 'value' ? 'amount' : column, list, 'th', names, findTableMessages(deps, it))
+  const text = formatAuditFieldValue(
+    column === 'value' ? 'amount' : column,
+    list,
+    'th',
+    names,
+    findTableMessages(deps, it),
+  )
   return text ?? null
 }
 

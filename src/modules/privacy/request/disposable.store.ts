@@ -3,14 +3,14 @@
 import {type Ability, type Reader, translator} from '#core'
 import {shortIdCode} from '#lib'
 import {deleteResultFollowUps} from '#modules/compliance'
-import {type Disposable, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
 import {dataRequests} from './request.store.ts'
 import {requestSubject} from './request.ts'
 
 const selectUndestroyedRequests = (db: Reader, ability: Ability) =>
   dataRequests.all(db, ability).where('destroyedOn', 'is', null)
 
-export const disposableRequests: Disposable = {
+export const disposableRequests: DisposableRecordType = {
   subject: requestSubject,
   async ended(db, ability, until, id) {
     const rows = await selectUndestroyedRequests(db, ability)

@@ -5,22 +5,25 @@ import {findOfficialsByName} from '#modules/personnel'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads} from '#services/files'
 import {removeScans} from '#services/from-paper'
-import {type Day, fullName, numberKey} from '#thai'
+import {type Day, fullName, toIdentifierComparisonKey} from '#thai'
 import {field, type Input} from '#web'
-import {optionalNumberText, problemAt} from '#web/fields'
-import {answerDeadline, requireOwnProvinceId} from '../law.ts'
+import {buildFieldError, optionalIdentifierNumber} from '#web/fields'
+import {loadDataRequestDueDateCalculator, requireOwnProvinceId} from '../law.ts'
 import {answerTemplate} from './request.paper.ts'
 import {dataRequests, listOpenDataRequests, lockOfficial} from './request.store.ts'
 import {isCopyAvailable, type RequestTable, requestKinds, requestSubject} from './request.ts'
 
 export const validateDateNotInFuture = (name: string, day: Day | undefined, today: Day) =>
-  day && day > today ? [problemAt(name, 'privacy.ahead')] : []
+  day && day > today ? [buildFieldError(name, 'privacy.ahead')] : []
 
 export const dataRequestLetterFields = {
   kind: field.radios(requestKinds, 'dataRequest.kind'),
   from: field.radios(['official', 'public'], 'dataRequest.from'),
   applicant: field.text(240),
-  postNumber: field.parsedBy(field.text(60, {optional: true, help: true, width: 'short'}), optionalNumberText(60)),
+  postNumber: field.withSchema(
+    field.text(60, {optional: true, help: true, width: 'short'}),
+    optionalIdentifierNumber(60),
+  ),
   contact: field.textarea(500, {rows: 2}),
   identifiedBy: field.text(240, {help: true}),
   words: field.textarea(4000),
@@ -42,18 +45,22 @@ type Answer = Input<typeof dataRequestAnswerFields>
  * Validates the answer to a request. The answer text is optional only when an official is granted a copy that Mukda
  * generates.
  */
-export const checkAnswer = ({state, answer, answeredOn}: Partial<Answer>, row: RequestTable, today: Day) => [
+export const validateDataRequestAnswer = (
+  {state, answer, answeredOn}: Partial<Answer>,
+  row: RequestTable,
+  today: Day,
+) => [
   ...(state && answer === null && (state === 'refused' || row.kind !== 'see' || !row.officialId)
-    ? [problemAt('answer', `dataRequest.problem.${state}`)]
+    ? [buildFieldError('answer', `dataRequest.problem.${state}`)]
     : []),
   ...validateDateNotInFuture('answeredOn', answeredOn, today),
   ...(answeredOn && answeredOn < row.receivedOn
-    ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})]
+    ? [buildFieldError('answeredOn', 'privacy.notBefore', {day: row.receivedOn})]
     : []),
 ]
 
 const calculateDueDate = async ({db}: Tx, deps: Deps, receivedOn: Day, kind: string) =>
-  (await answerDeadline(deps, db))(receivedOn, kind)
+  (await loadDataRequestDueDateCalculator(deps, db))(receivedOn, kind)
 
 const insertDataRequest = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
   dataRequests.add(tx, null, {
@@ -95,12 +102,13 @@ export async function findApplicantOfficial(
     return {officialId: null, problems: []}
   const called = (await findOfficialsByName(db, unitId, [applicant])).get(applicant) ?? []
   const [one, other] = called.filter(
-    ({positionNumber}) => postNumber === null || numberKey(positionNumber ?? '') === numberKey(postNumber),
+    ({positionNumber}) =>
+      postNumber === null || toIdentifierComparisonKey(positionNumber ?? '') === toIdentifierComparisonKey(postNumber),
   )
   if (one && !other) return {officialId: one.id, problems: []}
   const problem = one
-    ? problemAt('postNumber', 'dataRequest.problem.namesakes')
-    : problemAt('applicant', 'dataRequest.problem.nobody')
+    ? buildFieldError('postNumber', 'dataRequest.problem.namesakes')
+    : buildFieldError('applicant', 'dataRequest.problem.nobody')
   return {officialId: null, problems: [problem]}
 }
 
@@ -122,7 +130,7 @@ type WrongScans = {wrongScans: string[]; reason: string}
  * Corrects the receipt date of a request made by letter, and removes wrongly attached scans.
  * @throws Refusal not-found, forbidden, conflict
  */
-export const receiptCorrection = dataRequests.correction({
+export const dataRequestReceiptCorrection = dataRequests.correction({
   action: 'redate',
   version: 'none',
   async apply(tx, row, {receivedOn, wrongScans, reason}: WrongScans & {receivedOn: Day}, {deps}) {
@@ -175,7 +183,7 @@ export function canWithdrawDataRequest(ability: Ability, row: RequestTable): boo
 }
 
 /** Withdraws the answer if there is one, otherwise the request. The record that a copy was downloaded is kept. */
-export const requestWithdrawal = dataRequests.withdrawal({
+export const dataRequestWithdrawal = dataRequests.withdrawal({
   action: 'know',
   async apply(tx, row, {wrongScans, reason}: WrongScans) {
     if (!canWithdrawDataRequest(tx.ability, row)) throw forbidden()

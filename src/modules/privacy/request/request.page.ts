@@ -3,7 +3,7 @@ import {shortIdCode} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
 import {buildPager, callout, pageHead, withQuery} from '#web'
-import {answerDeadline, requireOwnProvinceId} from '../law.ts'
+import {loadDataRequestDueDateCalculator, requireOwnProvinceId} from '../law.ts'
 import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
 import {canWithdrawDataRequest} from './request.actions.ts'
 import {dataRequests, listOpenDataRequests, listPendingFileCorrections} from './request.store.ts'
@@ -37,7 +37,7 @@ async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   if (!canSome(ability, 'record', requestSubject)) return []
   const {db} = deps
   const t = translator(lang)
-  const dueOf = await answerDeadline(deps, db)
+  const dueOf = await loadDataRequestDueDateCalculator(deps, db)
   return (await listPendingFileCorrections(db, await requireOwnProvinceId(db))).map(
     ({askedByName: name, askedAt, state}) => {
       const receivedOn = bangkokDay(askedAt)

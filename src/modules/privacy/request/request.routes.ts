@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate, transact} from '#core'
 import {conflict, forbidden, notFound, shortIdCode} from '#lib'
 import {showDestroyedRecord} from '#services/disposal'
-import {duplicateNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions, wrongScansField} from '#services/from-paper'
 import {loadTimeline, parseBeforeCursor} from '#services/history'
@@ -27,15 +27,15 @@ import {privacyCrumb} from '../privacy.ts'
 import {
   answerDataRequest,
   canWithdrawDataRequest,
-  checkAnswer,
   dataRequestAnswerFields,
   dataRequestLetterFields,
+  dataRequestReceiptCorrection,
+  dataRequestWithdrawal,
   findApplicantOfficial,
-  receiptCorrection,
   recordCopyDownload,
   recordDataRequest,
-  requestWithdrawal,
   submitOwnDataRequest,
+  validateDataRequestAnswer,
   validateDateNotInFuture,
 } from './request.actions.ts'
 import {requestPage, requestsPage} from './request.page.ts'
@@ -114,7 +114,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     // The field is shown as required but parsed as optional, so that `validateDataRequestAnswer` can report a more
     // specific error.
     adapt: (row) => ({
-      answer: field.parsedBy(
+      answer: field.withSchema(
         field.textarea(8000, {optional: answerVariant(row) === 'copy', help: true}),
         dataRequestAnswerFields.answer.schema,
       ),
@@ -124,16 +124,16 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       lead: t(`dataRequest.answering.${answerVariant(row)}`, {name: row.applicant}),
       back: requestPath(row.id),
     }),
-    check: (input, row) => checkAnswer(input, row, deps.clock.today()),
+    check: (input, row) => validateDataRequestAnswer(input, row, deps.clock.today()),
     questions: ({id}, {letter, answeredOn}) =>
-      duplicateNumberQuestions(deps.db, letter, answeredOn, {kind: answerTemplate.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, answeredOn, {kind: answerTemplate.name, subjectId: id}),
     run: (tx, {id}, input) => answerDataRequest(tx, deps, id, input),
     redirect: (_, {id}) => requestPath(id),
   })
   form('receipt', {
     path: `${requestRoute}/receipt`,
     load: loadById(deps, dataRequests, 'redate'),
-    ...correctionForm(deps, receiptCorrection),
+    ...correctionForm(deps, dataRequestReceiptCorrection),
     fields: {receivedOn: field.actDay(), wrongScans: wrongScansField, reason: field.text(500)},
     widgets: scanWidget,
     values: ({receivedOn}) => ({receivedOn}),
@@ -152,7 +152,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       if (!canWithdrawDataRequest(ctx.state.caller.ability, row)) throw forbidden()
       return row
     },
-    ...withdrawalForm(deps, requestWithdrawal),
+    ...withdrawalForm(deps, dataRequestWithdrawal),
     fields: {wrongScans: wrongScansField, reason: correctionReason},
     widgets: scanWidget,
     page: ({id, answeredOn}, t) => ({

@@ -5,7 +5,7 @@ import {conflict, invalidField, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
 import {type ApprovalRouting, resolveProposalDate, submitForApproval, withdrawRequest} from '#services/approvals'
-import type {Disposable, EndedRecord} from '#services/disposal'
+import type {DisposableRecordType, EndedRecord} from '#services/disposal'
 import {type JobRunner, listActiveLegalHolds, scheduleJob} from '#services/jobs'
 import {buddhistOffset, type Day, yearOf} from '#thai'
 import {
@@ -19,23 +19,23 @@ import {
 import {
   type DisposalLineTable,
   type DisposalTable,
-  destroyJob,
   directToGovernorKinds,
-  disposalMatter,
+  disposalApprovalKindName,
   disposalPath,
   disposalSubject,
   isDisposalActive,
   isDisposalProposable,
   isUnderLegalHold,
-  loadDisposable,
+  loadDisposalOperations,
   maxDisposalLines,
+  recordDestructionJobName,
   retentionCutoffDate,
 } from './retention.ts'
 
 async function findDirectlyHeldIds(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
   const holds = ids.length > 0 ? await listActiveLegalHolds(db, kind) : []
   if (holds.length === 0) return new Set()
-  const contents = await (await loadDisposable(deps, kind)).contents({db, keys: deps.keys}, ids)
+  const contents = await (await loadDisposalOperations(deps, kind)).contents({db, keys: deps.keys}, ids)
   return new Set(contents.filter((content) => isUnderLegalHold(content, holds)).map(({id}) => id))
 }
 
@@ -45,7 +45,7 @@ async function findDirectlyHeldIds(deps: Deps, db: Reader, kind: string, ids: st
  */
 export async function findIdsUnderLegalHold(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
   const held = await findDirectlyHeldIds(deps, db, kind, ids)
-  const {takes} = await loadDisposable(deps, kind)
+  const {takes} = await loadDisposalOperations(deps, kind)
   if (!takes) return held
   const dependents = await takes.of(db, ids)
   const others = await findDirectlyHeldIds(deps, db, takes.kind, [...dependents.values()].flat())
@@ -61,7 +61,7 @@ type QueryContext = {db: Reader; ability: Ability; today: Day}
 async function listExpiredRecords(
   {db, ability, today}: QueryContext,
   kind: string,
-  disposable: Disposable,
+  disposable: DisposableRecordType,
   id?: string,
 ) {
   const ended = await disposable.ended(
@@ -83,7 +83,7 @@ async function listExpiredRecords(
  * list.
  */
 export async function listDisposalCandidates(deps: Deps, at: QueryContext, kind: string) {
-  const disposable = await loadDisposable(deps, kind)
+  const disposable = await loadDisposalOperations(deps, kind)
   const years = await readRetentionYears(at.db, kind)
   const listed = await findIdsAwaitingDisposal(at.db)
   const all = (await listExpiredRecords(at, kind, disposable)).filter(({id}) => !listed.has(id))
@@ -140,7 +140,7 @@ const requestApproval = (
   {note, proposedOn}: Omit<ApprovalRouting, 'route'>,
 ) =>
   submitForApproval(tx, deps, {
-    matter: disposalMatter,
+    matter: disposalApprovalKindName,
     subjectId: id,
     route: directToGovernorKinds.includes(kind) ? 'direct' : null,
     note,
@@ -177,13 +177,17 @@ export async function cancelDisposalList(tx: Tx, deps: Deps, id: string, input: 
  * Schedules the job that destroys the records on an approved list. May be called again if the job has failed.
  * @returns the job's id
  */
-export async function orderDestruction(tx: Tx, id: string, {archives, version}: {archives: string; version: number}) {
+export async function scheduleRecordDestruction(
+  tx: Tx,
+  id: string,
+  {archives, version}: {archives: string; version: number},
+) {
   const list = await disposals.lockForUpdate(tx, id, 'edit', version)
   if (list.state !== 'approved') throw conflict('disposal.problem.notApproved')
   await disposals.change(tx, list, {archives}, 'ordered')
   return scheduleJob(tx.db, {
-    kind: destroyJob,
-    slot: `${destroyJob} ${id}`,
+    kind: recordDestructionJobName,
+    slot: `${recordDestructionJobName} ${id}`,
     payload: {id},
     accountId: tx.actor.accountId,
   })
@@ -193,7 +197,7 @@ async function decideLineOutcome(
   tx: Tx,
   deps: Deps,
   {kind}: DisposalTable,
-  disposable: Disposable,
+  disposable: DisposableRecordType,
   row: DisposalLineTable,
 ) {
   const [now] = await listExpiredRecords(tx, kind, disposable, row.recordId)
@@ -220,7 +224,7 @@ export const destroyListedRecords: JobRunner = async (deps, {payload, caller, pr
     progress(at / all.length)
     await onList(async (tx, list) => {
       const row = await disposalLines.locked(tx, lineId, null)
-      const disposable = await loadDisposable(deps, list.kind)
+      const disposable = await loadDisposalOperations(deps, list.kind)
       if (row.fate !== 'listed') return
       await disposable.lock(tx, row.recordId)
       const fate = await decideLineOutcome(tx, deps, list, disposable, row)

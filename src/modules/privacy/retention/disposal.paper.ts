@@ -5,13 +5,13 @@ import {translator} from '#core'
 import {conflict} from '#lib'
 import {
   type ApprovalKind,
+  assessDutyWaiverConflictOfInterest,
   type DocumentBlock,
   documentCell,
-  dutyReliefStake,
   headingBlock,
   numericCell,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, listDisposalLines} from './retention.store.ts'
 import {
@@ -76,13 +76,13 @@ export const disposalApprovalKind: ApprovalKind = {
     {id: 'direct', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
   ],
   href: disposalPath,
-  stake: dutyReliefStake,
+  stake: assessDutyWaiverConflictOfInterest,
   doubt: async (_db, _id, t) => minimumPeriodText(t),
   async draw(db, id) {
     const list = await disposalById(db, id)
     if (!list) return null
     const rows = await listDisposalLines(db, id)
-    const body = shippedBody({
+    const body = buildBodyFromStandardWording({
       kind: 'disposal-list-request',
       unitId: list.unitId,
       shipped: defaultWording,

@@ -10,7 +10,7 @@ import {
   requestDocumentName,
   toBlockViews,
 } from '#services/approvals'
-import {draftCallout, showDocument} from '#services/documents'
+import {buildDraftLinksNotice, showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
@@ -22,23 +22,23 @@ import {disposals, listDisposalLines} from './retention.store.ts'
 import {
   type DisposalLineTable,
   type DisposalTable,
+  disposalApprovalKindName,
   disposalBadge,
-  disposalMatter,
   disposalPath,
   disposalSubject,
   disposalsPath,
   formatDisposalNumber,
   isDisposalActive,
   isDisposalProposable,
-  loadDisposable,
+  loadDisposalOperations,
   maxDisposalLines,
   minimumPeriodText,
   newDisposalPath,
-  periodSubject,
   retainedUntil,
   retentionCrumbs,
   retentionPageHead,
   retentionPath,
+  retentionPeriodSubject,
 } from './retention.ts'
 
 /** Registers the form that puts expired records on a new disposal list. */
@@ -144,7 +144,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     },
     fields: {proposedOn: proposedOnField, note},
     version: step.version,
-    page: ({id}, t) => ({callout: draftCallout(t, requestDocumentName(disposalMatter), id)}),
+    page: ({id}, t) => ({callout: buildDraftLinksNotice(t, requestDocumentName(disposalApprovalKindName), id)}),
     run: (tx, {id}, input, {version}) => act.proposeDisposalList(tx, deps, id, {...input, version}),
   })
   form('destroy', {
@@ -155,7 +155,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     },
     fields: {archives: field.textarea(1000, {help: 'disposal.destroy.help', rows: 3})},
     values: (list) => list,
-    run: (tx, {id}, {archives}, {version}) => act.orderDestruction(tx, id, {archives, version}),
+    run: (tx, {id}, {archives}, {version}) => act.scheduleRecordDestruction(tx, id, {archives, version}),
     redirect: (jobId) => `/jobs/${jobId}`,
     flash: null,
   })
@@ -176,7 +176,7 @@ const disposalList = (deps: Deps) =>
   plainList(deps, {
     path: disposalsPath,
     messages: 'disposal',
-    allows: (ability) => canSome(ability, 'read', periodSubject),
+    allows: (ability) => canSome(ability, 'read', retentionPeriodSubject),
     async items({ability, lang, t}) {
       const lists = await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()
       return lists.map((list) => ({
@@ -225,7 +225,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     loadLineOutcomes(deps, list, t),
     listRecordDecisions(deps.db, disposalSubject, list.id),
     loadTimeline(deps, caller, disposalSubject, list.id, lang),
-    loadDisposable(deps, list.kind),
+    loadDisposalOperations(deps, list.kind),
   ])
   const path = disposalPath(list.id)
   const canEdit = can(caller.ability, 'edit', disposalSubject, list)

@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {lockRetention} from './disposal.actions.ts'
 import {legalHolds} from './retention.store.ts'
-import {holdSubject, listDisposableKinds, loadDisposable, temporaryDataSettings} from './retention.ts'
+import {holdSubject, listDisposableKinds, loadDisposalOperations, temporaryDataSettings} from './retention.ts'
 
 export const legalHoldScopes = ['record', 'person', 'kind'] as const
 export type LegalHoldScope = (typeof legalHoldScopes)[number]
@@ -17,7 +17,7 @@ export async function listHoldableKinds(deps: Deps, ability: Ability, unitId: st
   if (scope !== 'record') return [...listDisposableKinds(deps), ...Object.keys(temporaryDataSettings)].filter(may)
   const found: string[] = []
   for (const kind of listDisposableKinds(deps).filter(may))
-    if (canSome(ability, 'read', (await loadDisposable(deps, kind)).subject)) found.push(kind)
+    if (canSome(ability, 'read', (await loadDisposalOperations(deps, kind)).subject)) found.push(kind)
   return found
 }
 
@@ -32,7 +32,7 @@ export const findRecordIdByReference = async (
   {db, ability, today}: {db: Reader; ability: Ability; today: Day},
   kind: string,
   reference: string,
-) => (await loadDisposable(deps, kind)).numbered(db, ability, normaliseReference(reference), today)
+) => (await loadDisposalOperations(deps, kind)).numbered(db, ability, normaliseReference(reference), today)
 
 /**
  * The input for a legal hold, which covers a person, a record type, or one record identified by its type and reference

@@ -6,7 +6,7 @@ import type {LegalHoldTable} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
 import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {
   canPlaceHoldOnPerson,
   findRecordIdByReference,
@@ -20,7 +20,7 @@ import {
 import {requireRetentionAccess} from './period.routes.ts'
 import {legalHolds} from './retention.store.ts'
 import {
-  holdName,
+  formatLegalHoldName,
   holdPath,
   holdSubject,
   holdsPath,
@@ -49,7 +49,7 @@ export function holdRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<LegalHoldTable>(router, deps, {
     messages: 'hold',
     keyOf: (name) => `hold.${name}`,
-    above: (hold, t) => [...retentionCrumbs('hold', t), {label: holdName(hold, t), href: holdPath(hold.id)}],
+    above: (hold, t) => [...retentionCrumbs('hold', t), {label: formatLegalHoldName(hold, t), href: holdPath(hold.id)}],
   })
   form('release', {
     path: `${holdPath(':id')}/release`,
@@ -88,14 +88,14 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
     async check({kind, reference}, _, {state}) {
       const reader = {db: deps.db, ability: state.caller.ability, today: deps.clock.today()}
       const isUnknown = kind && reference && !(await findRecordIdByReference(deps, reader, kind, reference))
-      return isUnknown ? [problemAt('reference', 'hold.problem.unknown')] : []
+      return isUnknown ? [buildFieldError('reference', 'hold.problem.unknown')] : []
     },
   })
   form('person', {
     ...placing('person'),
     fields: {person: field.text(240, {help: true}), reason},
     check: ({person}) =>
-      person && !stripNameTitles(person).includes(' ') ? [problemAt('person', 'hold.problem.wholeName')] : [],
+      person && !stripNameTitles(person).includes(' ') ? [buildFieldError('person', 'hold.problem.wholeName')] : [],
   })
   form('kind', {...placing('kind'), fields: {...kindAmong([]), reason}, adapt: kindAmong})
 }
@@ -111,7 +111,7 @@ async function loadHolds(ctx: Ctx, deps: Deps) {
     .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
     .map((hold) => ({
       href: holdPath(hold.id),
-      name: holdName(hold, t),
+      name: formatLegalHoldName(hold, t),
       under: hold.reason,
       placed: formatDay(bangkokDay(hold.recordedAt), ctx.state.lang, 'short'),
       badge: holdBadge(hold, t),
@@ -152,7 +152,7 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'privacy/retention/hold', {
     id: hold.id,
     version: hold.version,
-    ...pageHead(holdName(hold, t), ...retentionCrumbs('hold', t)),
+    ...pageHead(formatLegalHoldName(hold, t), ...retentionCrumbs('hold', t)),
     badge: holdBadge(hold, t),
     lead: t(releasedOn ? 'hold.release.said' : `hold.keeps.${hold.scope}`),
     release: mayRelease ? `${holdPath(hold.id)}/release` : null,

@@ -1,16 +1,16 @@
 // The retention module: how long records are kept, and how they are destroyed through approved disposal lists.
 import {can, canSome, type Module} from '#core'
-import {type ReadTasks, whoCan} from '#services/tasks'
+import {audienceWithPermission, type ReadTasks} from '#services/tasks'
 import {destroyListedRecords} from './disposal.actions.ts'
 import {disposals, legalHolds, listApprovedDisposals, retentionPeriods} from './retention.store.ts'
 import {
-  destroyJob,
-  disposalMatter,
+  disposalApprovalKindName,
   disposalPath,
   disposalSubject,
   formatDisposalNumber,
-  periodSubject,
+  recordDestructionJobName,
   retentionPath,
+  retentionPeriodSubject,
 } from './retention.ts'
 
 const disposalTasks: ReadTasks = async ({db}, {ability}) => {
@@ -29,16 +29,16 @@ export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...retentionPeriods.record, ...disposals.record, ...legalHolds.record},
-  approvalKinds: {[disposalMatter]: async () => (await import('./disposal.paper.ts')).disposalApprovalKind},
-  jobs: {[destroyJob]: destroyListedRecords},
+  approvalKinds: {[disposalApprovalKindName]: async () => (await import('./disposal.paper.ts')).disposalApprovalKind},
+  jobs: {[recordDestructionJobName]: destroyListedRecords},
   nav: [
     {
       label: 'retention.nav',
       href: retentionPath,
       group: 'governance',
       order: 5,
-      shows: (ability) => canSome(ability, 'edit', disposalSubject) || canSome(ability, 'edit', periodSubject),
+      shows: (ability) => canSome(ability, 'edit', disposalSubject) || canSome(ability, 'edit', retentionPeriodSubject),
     },
   ],
-  tasks: [{concerns: whoCan('edit', 'Disposal'), read: disposalTasks}],
+  tasks: [{concerns: audienceWithPermission('edit', 'Disposal'), read: disposalTasks}],
 }

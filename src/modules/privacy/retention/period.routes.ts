@@ -11,12 +11,12 @@ import {
   minimumPeriodText,
   newDisposalPath,
   periodPath,
-  periodSubject,
   retentionCrumbs,
   retentionKinds,
   retentionLaw,
   retentionPageHead,
   retentionPath,
+  retentionPeriodSubject,
   temporaryDataSettings,
 } from './retention.ts'
 
@@ -25,7 +25,7 @@ import {
  * @throws Refusal not-found if the caller may not read retention periods
  */
 export function requireRetentionAccess({state: {caller}}: Ctx): Ability {
-  if (!canSome(caller.ability, 'read', periodSubject)) throw notFound()
+  if (!canSome(caller.ability, 'read', retentionPeriodSubject)) throw notFound()
   return caller.ability
 }
 
@@ -40,7 +40,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     path: periodPath(':kind'),
     async load(ctx: Ctx) {
       const found = retentionKinds.find(({kind, years}) => kind === ctx.params.kind && years !== null)
-      if (!found || !canSome(ctx.state.caller.ability, 'edit', periodSubject)) throw notFound()
+      if (!found || !canSome(ctx.state.caller.ability, 'edit', retentionPeriodSubject)) throw notFound()
       return {...found, own: (await listOfficeRetentionPeriods(deps.db)).find(({kind}) => kind === found.kind)}
     },
     fields: {
@@ -58,7 +58,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     }),
     async run(tx, {kind}, input, {version}) {
       const unitId = await lockRetention(tx, deps)
-      tx.require('edit', periodSubject, {unitId})
+      tx.require('edit', retentionPeriodSubject, {unitId})
       const own = (await listOfficeRetentionPeriods(tx.db)).find((each) => each.kind === kind)
       if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
       await retentionPeriods.put(tx, own, {unitId, kind, ...input}, 'changed')
@@ -95,7 +95,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${retentionLaw.certainty}`)
     return {
       ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
-      change: canSome(ability, 'edit', periodSubject) ? periodPath(kind) : null,
+      change: canSome(ability, 'edit', retentionPeriodSubject) ? periodPath(kind) : null,
     }
   })
   const copies = Object.keys(temporaryDataSettings).map((kind, at) =>

@@ -11,19 +11,19 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {isRequestFor} from '#services/approvals'
+import {requestRecordInCondition} from '#services/approvals'
 import {
   activeDisposalStates,
   directToGovernorKinds,
   disposalPath,
   disposalSubject,
   formatDisposalNumber,
-  holdName,
+  formatLegalHoldName,
   holdPath,
   holdSubject,
-  periodSubject,
   retentionKinds,
   retentionPath,
+  retentionPeriodSubject,
 } from './retention.ts'
 
 declare module '#core' {
@@ -50,8 +50,8 @@ const unitScopedKinds = ['appraisal', 'development-plan']
  */
 function abilities({allow, provinces, units, actor}: Abilities): void {
   const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
-  allow('read', periodSubject, of(...approvers, ...retentionKinds.flatMap(({lister}) => lister ?? [])))
-  allow('edit', periodSubject, of('privacy-officer'))
+  allow('read', retentionPeriodSubject, of(...approvers, ...retentionKinds.flatMap(({lister}) => lister ?? [])))
+  allow('edit', retentionPeriodSubject, of('privacy-officer'))
   for (const role of approvers) {
     const approverScope = {...of(role), ...(role !== 'governor' && {kind: {$nin: directToGovernorKinds}})}
     allow('read', disposalSubject, approverScope)
@@ -70,7 +70,7 @@ function abilities({allow, provinces, units, actor}: Abilities): void {
 const kindLabel = (kind: string) => translator('th')(`retention.kind.${kind}`)
 
 export const retentionPeriods = entity('retentionPeriod', {
-  subject: periodSubject,
+  subject: retentionPeriodSubject,
   event: 'privacy.retention',
   name: buildNameLookup('retentionPeriod', ({kind}) => kindLabel(kind)),
   known: ['kind'],
@@ -89,7 +89,7 @@ export const disposals = entity('disposal', {
     table: 'disposal',
     href: disposalPath,
     ownRequests: (db, ability) =>
-      isRequestFor(
+      requestRecordInCondition(
         db
           .selectFrom('disposal')
           .select('id')
@@ -110,7 +110,7 @@ export const disposalLines = withEvents('disposalLine', {
 export const legalHolds = entity('legalHold', {
   subject: holdSubject,
   event: 'privacy.hold',
-  name: buildNameLookup('legalHold', (row) => holdName(row, translator('th'))),
+  name: buildNameLookup('legalHold', (row) => formatLegalHoldName(row, translator('th'))),
   unlogged: ['recordId', 'placedBy'],
   say: {kind: kindLabel},
   page: {label: 'hold.one', messages: 'hold', table: 'legal_hold', href: holdPath},

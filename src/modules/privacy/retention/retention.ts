@@ -3,9 +3,9 @@
 import type {Deps, Role, Translate} from '#core'
 import {notFound} from '#lib'
 import shipped from '#rules/parameters/retention.json' with {type: 'json'}
-import type {Disposable, DisposableContent} from '#services/disposal'
+import type {DisposableContent, DisposableRecordType} from '#services/disposal'
 import type {LegalHoldTable} from '#services/jobs'
-import {addDays, addYears, type Day, nameWithoutTitle, searchText, splitTitle} from '#thai'
+import {addDays, addYears, buildNormalisedSearchText, type Day, nameWithoutTitle, splitTitle} from '#thai'
 import {pageHead} from '#web'
 import {type PrivacyRecordColumns, privacyCrumb, privacyPath} from '../privacy.ts'
 
@@ -51,9 +51,9 @@ export const isDisposalActive = ({state}: DisposalTable): boolean => activeDispo
 
 export const disposalSubject = 'Disposal'
 export const holdSubject = 'LegalHold'
-export const periodSubject = 'RetentionPeriod'
-export const disposalMatter = 'disposal-list'
-export const destroyJob = 'retention.destroy'
+export const retentionPeriodSubject = 'RetentionPeriod'
+export const disposalApprovalKindName = 'disposal-list'
+export const recordDestructionJobName = 'retention.destroy'
 
 export const retentionPath = `${privacyPath}/retention`
 export const periodPath = (kind: string): string => `${retentionPath}/${kind}`
@@ -101,7 +101,7 @@ export const listDisposableKinds = ({modules}: Pick<Deps, 'modules'>): string[] 
  * Loads the disposal operations that a module provides for a record type.
  * @throws Refusal not-found
  */
-export function loadDisposable({modules}: Pick<Deps, 'modules'>, kind: string): Promise<Disposable> {
+export function loadDisposalOperations({modules}: Pick<Deps, 'modules'>, kind: string): Promise<DisposableRecordType> {
   const read =
     listDisposableKinds({modules}).includes(kind) &&
     modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
@@ -132,7 +132,9 @@ export const stripNameTitles = (person: string): string =>
  */
 export function mayMentionPerson(text: string, person: string): boolean {
   const [first = '', last = ''] = stripNameTitles(person).split(' ').slice(-2)
-  return searchText(text).includes(searchText(last ? `${searchText(first).slice(-2)} ${last}` : first))
+  return buildNormalisedSearchText(text).includes(
+    buildNormalisedSearchText(last ? `${buildNormalisedSearchText(first).slice(-2)} ${last}` : first),
+  )
 }
 
 export const isUnderLegalHold = ({ids, words}: DisposableContent, holds: readonly LegalHoldTable[]): boolean =>
@@ -146,7 +148,7 @@ export const isUnderLegalHold = ({ids, words}: DisposableContent, holds: readonl
 export const formatDisposalNumber = ({number, year}: Pick<DisposalTable, 'number' | 'year'>): string =>
   `${number}/${year}`
 
-export const holdName = ({scope, kind, reference, person}: LegalHoldTable, t: Translate): string =>
+export const formatLegalHoldName = ({scope, kind, reference, person}: LegalHoldTable, t: Translate): string =>
   person ?? t(`hold.name.${scope}`, {kind: t(`retention.kind.${kind}`), reference: reference ?? ''})
 
 const tones = {proposed: 'info', returned: 'attention', approved: 'attention', destroyed: 'good'} as Record<

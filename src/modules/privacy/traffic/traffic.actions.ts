@@ -12,7 +12,7 @@ import {
   findFirstTrafficDate,
   findLogCompleteSince,
   findTrafficLog,
-  trafficBetween,
+  streamTrafficEntries,
   trafficLogs,
 } from './traffic.store.ts'
 import {type TrafficLogTable, wallClockDate} from './traffic.ts'
@@ -51,7 +51,7 @@ export const purgeExpiredTraffic: JobRunner = async (deps, {caller, signal}) => 
     return !held
   })
   let forgotten = 0
-  for await (const some of goesOn ? trafficBetween(deps.db, '', bangkokInstant(retainedFrom)) : []) {
+  for await (const some of goesOn ? streamTrafficEntries(deps.db, '', bangkokInstant(retainedFrom)) : []) {
     if (signal.aborted) return null
     forgotten += await transact(deps, caller, async (tx) => {
       await lockRetention(tx, deps)

@@ -4,9 +4,9 @@ import {exportSheetFile, type Sheet} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, bangkokDateTime, bangkokDay, bangkokInstant, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {ensureTrafficLog} from './traffic.actions.ts'
-import {countTrafficEntries, trafficBetween} from './traffic.store.ts'
+import {countTrafficEntries, streamTrafficEntries} from './traffic.store.ts'
 import {trafficLogSubject, trafficPath, wallClockDate} from './traffic.ts'
 
 const maxRows = 200_000
@@ -28,7 +28,7 @@ export function trafficRoutes(router: Routes, deps: Deps): void {
     lead: async () => ({days: await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())}),
     page: (_, t) => ({title: t('traffic.one')}),
     check: ({fromDay, toDay}) =>
-      fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'traffic.problem.order')] : [],
+      fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'traffic.problem.order')] : [],
     handle: (_, input, {ctx}) => exportTrafficWorkbook(ctx, deps, input),
     respond: ({name, bytes}, _, ctx) => sendWorkbook(ctx, name, bytes),
   })
@@ -43,7 +43,7 @@ async function exportTrafficWorkbook(ctx: Ctx, deps: Deps, {fromDay, toDay, reas
   const count = await countTrafficEntries(deps.db, from, before)
   if (count === 0) throw invalidField('fromDay', 'traffic.problem.none')
   async function* rows() {
-    for await (const some of trafficBetween(deps.db, from, before))
+    for await (const some of streamTrafficEntries(deps.db, from, before))
       for (const {at, actor, accountId, address, method, page, status} of some) {
         const time = bangkokDateTime(at).slice(11) + at.slice(16, 19)
         yield [formatDay(bangkokDay(at), lang, 'numeric'), time, actor, accountId, address, method, page, status]

@@ -52,7 +52,7 @@ export async function findFirstTrafficDate(db: Reader, day: Day | null): Promise
 const batchSize = 500
 
 /** Yields the traffic log entries of a period in batches, oldest first. */
-export async function* trafficBetween(db: Reader, from: string, before: string) {
+export async function* streamTrafficEntries(db: Reader, from: string, before: string) {
   for (let last = {at: from, id: ''}; ; ) {
     const {at, id} = last
     const some = await db

@@ -1,7 +1,7 @@
 import {conflict, invalid, type Problem} from '#lib'
 import {type CorrectedDates, validateConclusionDates} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {isCompleted, isReportedOnPaper} from './assessment.ts'
+import {isAssessmentCompleted, isReportedOnPaper} from './assessment.ts'
 
 const lateDateMessages = {completedOn: 'assessment.dates.afterReport', reportedOn: 'assessment.dates.afterSending'}
 
@@ -22,7 +22,7 @@ export const validateNotAfter = (
 export const assessmentDatesCorrection = assessments.correction({
   action: 'edit',
   guard(_db, row) {
-    if (!isCompleted(row)) throw conflict('assessment.problem.notConcluded')
+    if (!isAssessmentCompleted(row)) throw conflict('assessment.problem.notConcluded')
   },
   async apply(tx, row, input: CorrectedDates) {
     const dates = {

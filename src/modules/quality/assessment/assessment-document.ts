@@ -8,13 +8,13 @@ import {
   linesToBlocks,
   numericCell,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {formatDay} from '#thai'
 import {splitTrimmedLines} from '../assessor/assessor.ts'
 import type {AssessorTable} from '../assessor/tables.ts'
 import type {EarlierImprovement, ImprovementActionTable} from '../improvement/tables.ts'
 import type {StandardsEdition} from '../standard/standard.ts'
-import {assessmentMatter, isBeingAmended, isFromReceivedReport, isSelfAssessment} from './assessment.ts'
+import {assessmentApprovalKindName, isBeingAmended, isFromReceivedReport, isSelfAssessment} from './assessment.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
 import {
   averageScoresByStandard,
@@ -73,7 +73,7 @@ const hasOldLayout = ({blocks}: DocumentBody): boolean =>
   })
 
 /** Counts the improvements that a report prints without an owner or without a due date. */
-export const countUnplannedRows = ({blocks}: DocumentBody): number =>
+export const countImprovementsLackingOwnerOrDate = ({blocks}: DocumentBody): number =>
   blocks
     .flatMap((block) => (block.kind === 'table' && block.head.at(-1)?.text === planColumns.at(-1) ? block.rows : []))
     .filter((row) => row.slice(-2).some(({text}) => text === '-')).length
@@ -82,7 +82,7 @@ export const countUnplannedRows = ({blocks}: DocumentBody): number =>
  * Removes the calculated verdict that older Mukda versions printed before the percentage, unless a person stated a
  * verdict.
  */
-export function removeUnstatedVerdict(
+export function removeLegacyCalculatedVerdict(
   blocks: readonly DocumentBlock[],
   {verdict}: QualityAssessmentTable,
 ): DocumentBlock[] {
@@ -106,7 +106,7 @@ export function extractComparableResults({blocks}: DocumentBody, row: QualityAss
   )
   const isCompared = ({label}: {label: string}) =>
     label === resultLabel || (!isSelfAssessment(row) && ![periodLabel, completionLabel].includes(label))
-  return removeUnstatedVerdict(blocks, row)
+  return removeLegacyCalculatedVerdict(blocks, row)
     .slice(0, plan < 0 ? undefined : plan)
     .filter((block) => block.kind !== 'text' || !block.text.startsWith(amendsLine))
     .map((block) => (block.kind === 'facts' ? {...block, rows: block.rows.filter(isCompared)} : block))
@@ -121,11 +121,11 @@ const defaultWording = `
  * Builds the body of an assessment report. To compare current data with a report that was already submitted, pass that
  * report as `frozen`. Its layout is then reused, so that layout changes do not show up as differences.
  */
-export function assessmentBody(reported: AssessmentReportData, frozen?: DocumentBody) {
+export function buildAssessmentReportBody(reported: AssessmentReportData, frozen?: DocumentBody) {
   const isOldLayout = frozen !== undefined && hasOldLayout(frozen)
   const {row, by, scores, actions} = reported
-  return shippedBody({
-    kind: assessmentMatter,
+  return buildBodyFromStandardWording({
+    kind: assessmentApprovalKindName,
     unitId: row.unitId,
     shipped: defaultWording,
     required: {

@@ -9,15 +9,20 @@ import {
   loadLetterhead,
   loadOfficeNames,
 } from '#services/approvals'
-import {type DocumentTemplate, readDocumentBody, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
-import {assessmentById, assessments} from './assessment.store.ts'
-import {assessmentPath, assessmentSubject, isCompleted} from './assessment.ts'
 import {
-  assessmentBody,
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  readDocumentBody,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
+import {assessmentById, assessments} from './assessment.store.ts'
+import {assessmentPath, assessmentSubject, isAssessmentCompleted} from './assessment.ts'
+import {
   assessmentTitle,
   assessorText,
-  countUnplannedRows,
-  removeUnstatedVerdict,
+  buildAssessmentReportBody,
+  countImprovementsLackingOwnerOrDate,
+  removeLegacyCalculatedVerdict,
 } from './assessment-document.ts'
 import {assessmentLetterKind, readPreviousLetterReference} from './previous-letter.ts'
 import {readAssessmentReportData} from './read-report.ts'
@@ -48,11 +53,11 @@ export const assessmentLetter: DocumentTemplate = {
     // sentence need not be the last block.
     const results = content.document.blocks.filter((block) => block.kind !== 'text' || !block.text.startsWith('จึงเรียน'))
     const wasSentByEarlierVersion = row.sentOn !== null && row.conclusion !== null
-    const {document, wording} = shippedBody({
+    const {document, wording} = buildBodyFromStandardWording({
       kind: assessmentLetterKind,
       unitId: row.unitId,
       shipped: defaultWording,
-      required: {ผลการประเมิน: wasSentByEarlierVersion ? results : removeUnstatedVerdict(results, row)},
+      required: {ผลการประเมิน: wasSentByEarlierVersion ? results : removeLegacyCalculatedVerdict(results, row)},
       optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
     })
     const day = row.sentOn ?? deps.clock.today()
@@ -89,9 +94,9 @@ export const assessmentLetter: DocumentTemplate = {
  * completed.
  */
 export async function readAssessmentReportContent(db: Reader, row: QualityAssessmentTable | undefined) {
-  if (!row || !isCompleted(row)) return null
+  if (!row || !isAssessmentCompleted(row)) return null
   const proposed = row.document ? readDocumentBody(row.document) : null
-  const body = proposed ? {document: proposed} : assessmentBody(await readAssessmentReportData(db, row))
+  const body = proposed ? {document: proposed} : buildAssessmentReportBody(await readAssessmentReportData(db, row))
   return {unitId: row.unitId, title: assessmentTitle(row), ...body}
 }
 
@@ -101,6 +106,6 @@ export async function readAssessmentReportContent(db: Reader, row: QualityAssess
  */
 export async function readPlanWarnings(db: Reader, id: string): Promise<Message[]> {
   const content = await readAssessmentReportContent(db, await assessmentById(db, id))
-  const count = content ? countUnplannedRows(content.document) : 0
+  const count = content ? countImprovementsLackingOwnerOrDate(content.document) : 0
   return count === 0 ? [] : [{key: 'assessment.report.unplanned', values: {count}}]
 }

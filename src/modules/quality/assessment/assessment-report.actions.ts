@@ -13,8 +13,13 @@ import {
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import type {AssessmentSendingInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {assessmentMatter, assessmentSubject, isBeforeReport, isBeingAmended} from './assessment.ts'
-import {assessmentBody, extractComparableResults} from './assessment-document.ts'
+import {
+  assessmentApprovalKindName,
+  assessmentSubject,
+  isAssessmentReportUnsubmitted,
+  isBeingAmended,
+} from './assessment.ts'
+import {buildAssessmentReportBody, extractComparableResults} from './assessment-document.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {readAssessmentReportData} from './read-report.ts'
@@ -27,9 +32,13 @@ import {statedVerdict} from './verdict.ts'
 export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
-  const document = await applyOfficeWording(tx.db, assessmentBody(await readAssessmentReportData(tx.db, row)), id)
+  const document = await applyOfficeWording(
+    tx.db,
+    buildAssessmentReportBody(await readAssessmentReportData(tx.db, row)),
+    id,
+  )
   await assessments.update(tx, row, {state: 'proposed', document: JSON.stringify(document)})
-  const decisionId = await submitForApproval(tx, deps, {matter: assessmentMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: assessmentApprovalKindName, subjectId: id, ...input})
   assessments.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -96,11 +105,11 @@ export const amendmentWithdrawal = assessments.withdrawal({
   action: 'propose',
   async apply(tx, row, {reason}: ReasonOnlyInput) {
     const noted = (await listRecordDecisions(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
-    if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
+    if (!noted || !isAssessmentReportUnsubmitted(row)) throw conflict('assessment.problem.state')
     const reported = await readAssessmentReportData(tx.db, row)
     const document = await applyOfficeWording(
       tx.db,
-      assessmentBody(reported, parseDecisionContent(noted)),
+      buildAssessmentReportBody(reported, parseDecisionContent(noted)),
       row.id,
       noted.id,
     )

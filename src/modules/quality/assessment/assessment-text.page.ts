@@ -5,7 +5,7 @@ import type {Lang} from '#thai'
 import type {ScoringScale} from '../standard/standard.ts'
 import {assessmentsPath, isSelfAssessment} from './assessment.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
-import {isLowScore, notApplicable} from './practice-score.ts'
+import {isLowScore, notApplicableScore} from './practice-score.ts'
 import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
 
 export const assessmentKindLabel = ({kind}: Pick<QualityAssessmentTable, 'kind'>, lang: Lang, t: Translate): string =>
@@ -39,13 +39,13 @@ export const assessmentBadge = ({state}: Pick<QualityAssessmentTable, 'state'>, 
 /** Builds a score badge for long lists, showing only the number. */
 export const shortScoreBadge = (score: string | null, scale: ScoringScale, lang: Lang, t: Translate) => {
   const badge = scoreBadge(score, scale, lang, t)
-  return score === null || score === notApplicable ? badge : {...badge, label: score}
+  return score === null || score === notApplicableScore ? badge : {...badge, label: score}
 }
 
 /** Builds a score badge with the number and the name of its level. */
 export function scoreBadge(score: string | null, scale: ScoringScale, lang: Lang, t: Translate) {
   if (score === null) return {tone: 'neutral', label: t('assessment.score.open')}
-  if (score === notApplicable) return {tone: 'neutral', label: t('assessment.score.na')}
+  if (score === notApplicableScore) return {tone: 'neutral', label: t('assessment.score.na')}
   const level = scale.levels.find((each) => String(each.score) === score)
   const highest = Math.max(...scale.levels.map((each) => each.score))
   const tone = isLowScore(score, scale) ? 'attention' : Number(score) === highest ? 'good' : 'neutral'
@@ -54,7 +54,7 @@ export function scoreBadge(score: string | null, scale: ScoringScale, lang: Lang
 
 export const scoreOptions = (scale: ScoringScale, lang: Lang, t: Translate) => [
   ...scale.levels.map((level) => ({value: String(level.score), label: `${level.score} ${level[lang]}`})),
-  ...(scale.notApplicable ? [{value: notApplicable, label: t('assessment.score.na')}] : []),
+  ...(scale.notApplicable ? [{value: notApplicableScore, label: t('assessment.score.na')}] : []),
 ]
 
 export const assessmentListCrumbs = (t: Translate) => [{label: t('assessment.many'), href: assessmentsPath}]

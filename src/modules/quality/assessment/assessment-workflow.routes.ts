@@ -2,28 +2,28 @@
 
 import {type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
-import {auditProposalForm, loadRecordWarningNotes} from '#modules/audit'
+import {buildAuditApprovalRequestForm, loadRecordWarningNotes} from '#modules/audit'
 import {
-  draftCallout,
-  duplicateNumberQuestions,
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
   originalFields,
   showIssuedDocument,
   signerNote,
 } from '#services/documents'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
 import {
+  buildRecommendationRowsField,
   groupRecommendationFields,
-  recommendationRows,
   recommendationValues,
   validateRecommendations,
 } from '../improvement/recommendation.fields.ts'
 import {findBand} from '../standard/bands.ts'
-import {readBands} from '../standard/edition-choice.store.ts'
+import {readVerdictScoreBands} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {
-  adoptEdition,
+  adoptCurrentStandardsEdition,
   amendAssessment,
   concludeAssessment,
   discardAssessment,
@@ -38,16 +38,16 @@ import {
   startsOnField,
   validateConclusionDates,
 } from './assessment.fields.ts'
-import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
+import {assessmentApproval, assessmentMemorandumTemplate} from './assessment.paper.ts'
 import {requireVisibleAssessment} from './assessment.routes.ts'
 import {
   acceptsOverallVerdict,
   assessmentPath,
   assessmentSubject,
   assessmentsPath,
-  hasUnitBeenHeard,
+  hasUnitHadChanceToRespond,
+  isAssessmentCompleted,
   isBeingAmended,
-  isCompleted,
   isOpenForScoring,
   isPastPaperAssessment,
   isReportedOnPaper,
@@ -59,11 +59,11 @@ import {assessmentLetter, readPlanWarnings} from './assessment-letter.paper.ts'
 import {amendmentWithdrawal, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import {incompletePracticesCallout} from './practice-rows.page.ts'
-import {returnAnswers, sendAssessmentDraft} from './practice-score.actions.ts'
+import {sendAssessmentDraft, submitResponsesToAssessors} from './practice-score.actions.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {calculateAssessmentResult} from './practice-score.ts'
 import {findPreviousLetter} from './previous-letter.ts'
-import {scaleCaveat} from './scale-caveat.ts'
+import {loadUnconfirmedScaleWarning} from './scale-caveat.ts'
 
 const assessmentRoute = assessmentPath(':id')
 
@@ -75,9 +75,9 @@ const versionAndLead = {
 }
 
 const buttons = [
-  ['edition', 'adopted', adoptEdition],
+  ['edition', 'adopted', adoptCurrentStandardsEdition],
   ['draft', 'draftSent', sendAssessmentDraft],
-  ['answers', 'returned', returnAnswers],
+  ['answers', 'returned', submitResponsesToAssessors],
   ['reopening', 'reopened', reopenAssessment],
 ] as const
 
@@ -111,7 +111,7 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'concluded') throw conflict('assessment.problem.notConcluded')
     },
-    ...auditProposalForm(assessmentApproval, assessmentSheet.name, localisedName),
+    ...buildAuditApprovalRequestForm(assessmentApproval, assessmentMemorandumTemplate.name, localisedName),
     run: (tx, {id}, input) => proposeAssessment(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
@@ -123,10 +123,10 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...assessmentSendingFields, ...originalFields},
     page: ({id, sentOn}, t) => ({
-      callout: sentOn ? null : draftCallout(t, assessmentLetter.name, id, `${assessmentPath(id)}/letter`),
+      callout: sentOn ? null : buildDraftLinksNotice(t, assessmentLetter.name, id, `${assessmentPath(id)}/letter`),
     }),
     questions: ({id}, {sentLetter, sentOn}) =>
-      duplicateNumberQuestions(deps.db, sentLetter, sentOn, {kind: assessmentLetter.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, sentLetter, sentOn, {kind: assessmentLetter.name, subjectId: id}),
     values: (row) => row,
     ...versionAndLead,
     run: (tx, {id}, input, {version}) => sendAssessment(tx, deps, id, {...input, version}),
@@ -174,11 +174,11 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     path: `${assessmentRoute}/conclusion`,
     requireOpen(row) {
       if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
-      if (!hasUnitBeenHeard(row)) throw conflict('assessment.problem.notHeard')
+      if (!hasUnitHadChanceToRespond(row)) throw conflict('assessment.problem.notHeard')
     },
     fields: conclusionFields,
     adapt: async (row, ctx) => ({
-      recommendations: recommendationRows(await listAssessmentImprovements(db, row.id), ctx),
+      recommendations: buildRecommendationRowsField(await listAssessmentImprovements(db, row.id), ctx),
       ...(isBeingAmended(row) && {completedOn: null, improvementPlanOn: null, reportedOn: null}),
     }),
     widgets: (row) => ({
@@ -201,7 +201,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       const by = requireStandardsEdition(row.edition)
       const scores = await scoresOfAssessments(db, [row.id])
       const result = calculateAssessmentResult(scores, by.scale)
-      const band = result && findBand(await readBands(db, row.unitId, by), result.percent)?.[row.lang]
+      const band = result && findBand(await readVerdictScoreBands(db, row.unitId, by), result.percent)?.[row.lang]
       return {
         ...(await page()),
         ...groupRecommendationFields(form),
@@ -218,7 +218,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       const lacksVerdict =
         !isSelfAssessment(row) && ctx.state.body.verdict !== undefined && !input.verdict && !input.overall
       return [
-        ...(lacksVerdict ? [problemAt('verdict', 'form.required')] : []),
+        ...(lacksVerdict ? [buildFieldError('verdict', 'form.required')] : []),
         ...validateConclusionDates(input, clock.today()),
         ...validateRecommendations(input.recommendations),
       ]
@@ -237,7 +237,7 @@ function discardRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'assessment', keyOf: () => 'assessment.giveUp'})('giveUp', {
     path: `${assessmentRoute}/removal`,
     async requireOpen(_, ctx) {
-      if (isCompleted(await editable(ctx))) throw conflict('assessment.problem.reported')
+      if (isAssessmentCompleted(await editable(ctx))) throw conflict('assessment.problem.reported')
     },
     fields: discardAssessmentFields,
     async page(_, t, ctx) {
@@ -258,7 +258,7 @@ function discardRoutes(router: Routes, deps: Deps): void {
 async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
   const row = await requireVisibleAssessment(ctx, deps)
   const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)
-  const text = await scaleCaveat(deps.db, row.id, translator('th'))
+  const text = await loadUnconfirmedScaleWarning(deps.db, row.id, translator('th'))
   const t = translatorFor(ctx)
   const isUnsigned = drafting || (kind === 'print' && row.state !== 'reported')
   const planWarnings = isUnsigned ? await readPlanWarnings(deps.db, row.id) : []
@@ -274,5 +274,8 @@ async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Pro
     ...planWarnings.map((message) => signerNote(t, message)),
     ...(previous ? [{text: t('assessment.report.previousLetter'), href: previous.href}] : []),
   ]
-  await showIssuedDocument(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting, since})
+  await showIssuedDocument(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentMemorandumTemplate, row.id, {
+    drafting,
+    since,
+  })
 }

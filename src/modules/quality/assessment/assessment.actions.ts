@@ -2,7 +2,7 @@ import {type Action, can, type Deps, type EventExtras, insertOrRefuse, type NewR
 import {conflict, invalid, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {withdrawReturnedRequest} from '#services/approvals'
-import {noteLateEntry, type PaperAct} from '#services/from-paper'
+import {noteLateEntry, type OnPaperHandler} from '#services/from-paper'
 import {fiscalYearOf, type Lang} from '#thai'
 import {removeAssessorsAndSample} from '../assessor/selection.actions.ts'
 import {cycleSteps, deleteCycleSteps} from '../cycle/cycle.store.ts'
@@ -30,10 +30,10 @@ import {
   assessmentsPath,
   canAmendAssessment,
   canReopenAssessment,
-  hasUnitBeenHeard,
-  isBeforeReport,
+  hasUnitHadChanceToRespond,
+  isAssessmentCompleted,
+  isAssessmentReportUnsubmitted,
   isBeingAmended,
-  isCompleted,
   isFromReceivedReport,
   isOpenForScoring,
   isPastPaperAssessment,
@@ -165,10 +165,10 @@ async function loadSelfAssessmentScores(tx: Tx, {unitId}: QualityAssessmentTable
  * in both editions are kept; everything else is deleted.
  * @throws Refusal conflict when the assessment is not being scored, or there is no other edition
  */
-export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
+export async function adoptCurrentStandardsEdition(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   const next = await readEditionInUse(tx.db, row.unitId, tx.today)
-  if (!isOpenForScoring(row) || isCompleted(row) || next.edition === row.edition)
+  if (!isOpenForScoring(row) || isAssessmentCompleted(row) || next.edition === row.edition)
     throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
   const there = new Set(listEditionPractices(next).map(({practice}) => practice.code))
@@ -186,7 +186,7 @@ export async function adoptEdition(tx: Tx, id: string, version: number): Promise
  */
 export async function discardAssessment(tx: Tx, id: string, {reason, version}: DiscardAssessmentInput): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
-  if (!isBeforeReport(row) || isCompleted(row)) throw conflict('assessment.problem.reported')
+  if (!isAssessmentReportUnsubmitted(row) || isAssessmentCompleted(row)) throw conflict('assessment.problem.reported')
   await removeRecommendations(tx, await listAssessmentImprovements(tx.db, id), reason)
   await removeAssessorsAndSample(tx, row, reason)
   await deleteScores(tx.db, id)
@@ -194,7 +194,10 @@ export async function discardAssessment(tx: Tx, id: string, {reason, version}: D
   await assessments.remove(tx, row, 'given-up', {reason})
 }
 
-export const assessmentCompletionAct: PaperAct = {label: 'assessment.completedAct', subject: assessmentSubject}
+export const assessmentCompletionOnPaperHandler: OnPaperHandler = {
+  label: 'assessment.completedAct',
+  subject: assessmentSubject,
+}
 
 /**
  * Concludes an assessment with the stated verdict, and turns its gaps into the improvement plan.
@@ -209,7 +212,7 @@ export async function concludeAssessment(
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
-  if (!hasUnitBeenHeard(row)) throw conflict('assessment.problem.notHeard')
+  if (!hasUnitHadChanceToRespond(row)) throw conflict('assessment.problem.notHeard')
   if (dates.reportedOn !== null && !isPastPaperAssessment(row, tx.today))
     throw invalidField('reportedOn', 'assessment.problem.toPropose')
   const rows = await scoresOfAssessments(tx.db, [id])

@@ -2,8 +2,8 @@
 import type {Translate} from '#core'
 import {wrongScansField} from '#services/from-paper'
 import {correctionReason, field, type Input, type Option, type VersionedInput} from '#web'
-import {choice, optionalChoice, optionalText, problemAt, wholeNumber} from '#web/fields'
-import {recommendationRows} from '../improvement/recommendation.fields.ts'
+import {buildFieldError, choice, optionalChoice, optionalText, wholeNumber} from '#web/fields'
+import {buildRecommendationRowsField} from '../improvement/recommendation.fields.ts'
 import type {ScoringScale} from '../standard/standard.ts'
 import {externalAssessmentForms} from './assessment.ts'
 import {externalAssessmentKinds} from './external-kind.ts'
@@ -41,10 +41,10 @@ export const conclusionFields = {
   overall: field.hidden(optionalText(60)),
   verdict: field.text(240, {help: true, optional: true}),
   summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
-  completedOn: field.omissible(field.date({label: 'assessment.fact.completedOn'})),
+  completedOn: field.asRemovableField(field.date({label: 'assessment.fact.completedOn'})),
   improvementPlanOn: paperDateField('improvementPlanOn'),
   reportedOn: paperDateField('reportedOn'),
-  recommendations: recommendationRows([]),
+  recommendations: buildRecommendationRowsField([]),
 }
 export type AssessmentConclusionInput = VersionedInput<typeof conclusionFields>
 
@@ -53,7 +53,7 @@ export type ConclusionDates = Pick<AssessmentConclusionInput, 'completedOn' | 'i
 const checkConclusion = ({completedOn, ...after}: Partial<ConclusionDates>) =>
   (['improvementPlanOn', 'reportedOn'] as const).flatMap((name) => {
     const day = after[name]
-    return completedOn && day && day < completedOn ? [problemAt(name, 'assessment.problem.beforeCompleted')] : []
+    return completedOn && day && day < completedOn ? [buildFieldError(name, 'assessment.problem.beforeCompleted')] : []
   })
 
 export const startsOnField = field.actDay({
@@ -81,7 +81,7 @@ export const receivedReportFields = {
   wrongScans: wrongScansField,
   improvementPlanOn: conclusionFields.improvementPlanOn,
   reportedOn: conclusionFields.reportedOn,
-  reason: field.omissible(correctionReason),
+  reason: field.asRemovableField(correctionReason),
   recommendations: conclusionFields.recommendations,
 }
 export type ReceivedReport = Input<typeof receivedReportFields>
@@ -90,7 +90,7 @@ export type ReceivedReport = Input<typeof receivedReportFields>
 export const validateConclusionDates = (dates: Partial<ConclusionDates>, today: string) => [
   ...(['completedOn', 'improvementPlanOn', 'reportedOn'] as const)
     .filter((name) => (dates[name] ?? '') > today)
-    .map((name) => problemAt(name, 'assessment.problem.future')),
+    .map((name) => buildFieldError(name, 'assessment.problem.future')),
   ...checkConclusion(dates),
 ]
 
@@ -136,15 +136,17 @@ export type PracticeScoreInput = Omit<VersionedInput<typeof practiceFields>, 'ke
 
 /** Validates that a gap and its remedy are entered together, and that a low score has both. */
 export const validateGapAndRemedy = ({score = null, gap, remedy}: Partial<PracticeScoreInput>, scale: ScoringScale) => [
-  ...(gap === null && (remedy || isLowScore(score, scale)) ? [problemAt('gap', 'assessment.problem.gap')] : []),
-  ...(remedy === null && (gap || isLowScore(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
+  ...(gap === null && (remedy || isLowScore(score, scale)) ? [buildFieldError('gap', 'assessment.problem.gap')] : []),
+  ...(remedy === null && (gap || isLowScore(score, scale))
+    ? [buildFieldError('remedy', 'assessment.problem.remedy')]
+    : []),
 ]
 
 /**
  * Builds the form field for scoring several practices in one table. Each row's `seen` value identifies the score and
  * reason that the user saw when the form was loaded.
  */
-export const scoreRows = (codes: readonly string[], scale?: ScoringScale, options: Option[] = []) =>
+export const buildScoreTableField = (codes: readonly string[], scale?: ScoringScale, options: Option[] = []) =>
   field.rows({
     keys: codes,
     fieldsOf: (code) => ({
@@ -152,7 +154,7 @@ export const scoreRows = (codes: readonly string[], scale?: ScoringScale, option
         {kind: 'select', label: 'assessment.score.of', values: {code}, options, blank: 'assessment.score.open'},
         scale ? practiceScoreSchema(scale) : optionalText(60),
       ),
-      reason: field.parsedBy(field.text(8000, {label: 'assessment.reasonOf', values: {code}}), optionalText(8000)),
+      reason: field.withSchema(field.text(8000, {label: 'assessment.reasonOf', values: {code}}), optionalText(8000)),
       keepReason,
       seen: field.hidden(optionalText(60)),
     }),

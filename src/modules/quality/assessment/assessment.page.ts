@@ -1,13 +1,13 @@
 import {type Action, can} from '#core'
-import type {ApprovalRef} from '#modules/audit'
+import type {ApprovalRequestSummary} from '#modules/audit'
 import {decisionStateBadge} from '#services/approvals'
 import type {FileView} from '#services/files'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {splitTrimmedLines} from '../assessor/assessor.ts'
-import {cycleStepRows} from '../cycle/cycle.page.ts'
-import {findCycleStepTask} from '../cycle/step-work.ts'
+import {buildPreparationStepRows} from '../cycle/cycle.page.ts'
+import {findPreparationStepLink} from '../cycle/step-work.ts'
 import type {CycleStepTable} from '../cycle/tables.ts'
 import {isImprovementActive, isImprovementPlanned} from '../improvement/improvement.ts'
 import {improvementRows} from '../improvement/improvement-rows.page.ts'
@@ -22,11 +22,11 @@ import {
   canAmendAssessment,
   canHavePendingSteps,
   canReopenAssessment,
-  hasUnitBeenHeard,
+  hasUnitHadChanceToRespond,
+  isAssessmentCompleted,
+  isAssessmentReportUnsubmitted,
   isAssessorsTurn,
-  isBeforeReport,
   isBeingAmended,
-  isCompleted,
   isFromReceivedReport,
   isOpenForScoring,
   isSelfAssessment,
@@ -34,7 +34,7 @@ import {
   receivedReportPath,
 } from './assessment.ts'
 import {assessmentBadge, assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
-import {draftRemarksCallout, incompletePracticesCallout, practiceGroups} from './practice-rows.page.ts'
+import {buildPracticeGroups, draftRemarksCallout, incompletePracticesCallout} from './practice-rows.page.ts'
 import {calculateAssessmentResult, findMissingDraftPart} from './practice-score.ts'
 import type {PreviousLetter} from './previous-letter.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -85,7 +85,7 @@ export type AssessmentPageData = {
   files: FileView[]
   /** Improvements that earlier plans left open. */
   earlier: readonly ImprovementActionTable[]
-  papers: ApprovalRef[]
+  papers: ApprovalRequestSummary[]
   panels: Panel[]
   history: RecordTimeline
 }
@@ -106,20 +106,21 @@ export function assessmentPage(read: AssessmentPageData, reader: PageReader) {
     ...buildPageActions(read, reader),
     replaced: buildNewEditionNotice(read, reader),
     files: read.files,
-    lacks: may('score') && (!isCompleted(row) || isBeingAmended(row)) ? incompletePracticesCallout(read, t) : null,
+    lacks:
+      may('score') && (!isAssessmentCompleted(row) || isBeingAmended(row)) ? incompletePracticesCallout(read, t) : null,
     remarks: draftRemarksCallout(read, may('answer'), t),
     result: buildResultSummary(read, reader),
     facts: buildFactList(read, reader),
-    groups: practiceGroups({row, by, scores}, {lang, t}),
+    groups: buildPracticeGroups({row, by, scores}, {lang, t}),
     steps:
       steps &&
-      cycleStepRows(
+      buildPreparationStepRows(
         steps.filter(({doneOn}) => doneOn !== null || canHavePendingSteps(row)),
         ofUnit,
-        may('prepare') ? (step) => findCycleStepTask(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
+        may('prepare') ? (step) => findPreparationStepLink(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
         reader,
       ),
-    addStep: steps && may('prepare') && !isCompleted(row) ? `${path}/steps/new` : null,
+    addStep: steps && may('prepare') && !isAssessmentCompleted(row) ? `${path}/steps/new` : null,
     actions: actions && improvementRows(actions, reader, read.followUps),
     earlier: improvementRows(earlier, reader),
     papers: papers.map((approvalRequest) => ({
@@ -127,7 +128,7 @@ export function assessmentPage(read: AssessmentPageData, reader: PageReader) {
       badge: decisionStateBadge(approvalRequest.state, t),
     })),
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -147,7 +148,7 @@ function chooseLeadKey(read: AssessmentPageData, {ability, t}: PageReader) {
   if (!may('score')) return row.state === 'scoring' && !isSelfAssessment(row) ? 'watched' : row.state
   if (incompletePracticesCallout(read, t)) return row.state
   if (!may('conclude')) return 'scored'
-  return hasUnitBeenHeard(row) ? 'toConclude' : 'toHear'
+  return hasUnitHadChanceToRespond(row) ? 'toConclude' : 'toHear'
 }
 
 /**
@@ -179,8 +180,9 @@ function buildPageActions(read: AssessmentPageData, {ability, t}: PageReader) {
     start: row.state === 'preparing' && may('edit') ? confirm('start', 'start') : null,
     score: open && may('score') ? `${pagePath}/scores` : null,
     complete,
-    record: acceptsReceivedReport(row) && !isCompleted(row) && may('edit') ? receivedReportPath(row.id) : null,
-    conclude: open && hasUnitBeenHeard(row) && may('conclude') ? `${pagePath}/conclusion` : null,
+    record:
+      acceptsReceivedReport(row) && !isAssessmentCompleted(row) && may('edit') ? receivedReportPath(row.id) : null,
+    conclude: open && hasUnitHadChanceToRespond(row) && may('conclude') ? `${pagePath}/conclusion` : null,
     sendDraft:
       row.state === 'scoring' && !isSelfAssessment(row) && row.onPaper === 0 && scored && may('conclude')
         ? confirm('sendDraft', 'draft')
@@ -188,17 +190,17 @@ function buildPageActions(read: AssessmentPageData, {ability, t}: PageReader) {
     returnAnswers: row.state === 'answering' && may('answer') ? confirm('returnAnswers', 'answers') : null,
     propose: row.state === 'concluded' && may('propose') ? `${pagePath}/proposal` : null,
     reopen: canReopenAssessment(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
-    print: isCompleted(row) ? `${pagePath}/print` : null,
+    print: isAssessmentCompleted(row) ? `${pagePath}/print` : null,
     menu: [
       ...(may('edit') ? recordingLinks(row).map(([key, path]) => item(key, 'pencil', path)) : []),
       ...(isSendable ? [item('assessment.report.letter', 'mail', 'letter')] : []),
       ...(isSendable && may('edit') ? [item('assessment.sendingForm.title', 'pencil', 'sending')] : []),
       ...(canAmendAssessment(row) && may('propose') ? [item('assessment.amend.title', 'pencil', 'revision')] : []),
-      ...(isCompleted(row) && may('edit') ? [item('assessment.dates.title', 'pencil', 'dates')] : []),
-      ...(isBeingAmended(row) && isBeforeReport(row) && may('propose')
+      ...(isAssessmentCompleted(row) && may('edit') ? [item('assessment.dates.title', 'pencil', 'dates')] : []),
+      ...(isBeingAmended(row) && isAssessmentReportUnsubmitted(row) && may('propose')
         ? [item('assessment.dropAmendment.title', 'history', 'revision/removal')]
         : []),
-      ...(isBeforeReport(row) && !isCompleted(row) && may('edit')
+      ...(isAssessmentReportUnsubmitted(row) && !isAssessmentCompleted(row) && may('edit')
         ? [item('assessment.giveUp.title', 'trash', 'removal')]
         : []),
     ],
@@ -220,7 +222,7 @@ function recordingLinks(row: QualityAssessmentTable) {
  * edition is optional.
  */
 function buildNewEditionNotice({row, by, inUse: next}: AssessmentPageData, {ability, lang, t}: PageReader) {
-  if (!isOpenForScoring(row) || isCompleted(row) || next.edition === row.edition) return null
+  if (!isOpenForScoring(row) || isAssessmentCompleted(row) || next.edition === row.edition) return null
   const names = {old: by.name[lang], now: next.name[lang]}
   return {
     callout: callout('attention', t('assessment.replaced.title', names), t('assessment.replaced.text', names)),
@@ -255,7 +257,9 @@ function buildResultSummary({row, by, scores, isScaleChecked}: AssessmentPageDat
   const values = {percent: result.percent.toFixed(1), scored, of: scores.length}
   return {
     band,
-    text: [band, t(isCompleted(row) ? 'assessment.result' : 'assessment.soFar', values)].filter(Boolean).join(' · '),
+    text: [band, t(isAssessmentCompleted(row) ? 'assessment.result' : 'assessment.soFar', values)]
+      .filter(Boolean)
+      .join(' · '),
     percent: result.percent,
     certainty: by.scale.certainty === 'confirmed' || isScaleChecked ? null : t('assessment.scaleNote'),
     summary: row.summary,
@@ -268,7 +272,9 @@ function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPa
     fact(t('assessment.fact.edition'), by.name[lang]),
     ...splitTrimmedLines(row.assessorNames).map((name) => fact(t('assessment.field.assessorNames'), name)),
     ...(row.statedScore ? [fact(t('assessment.field.statedScore'), row.statedScore)] : []),
-    ...(row.verdictByName && isCompleted(row) ? [fact(t('assessment.field.verdictByName'), row.verdictByName)] : []),
+    ...(row.verdictByName && isAssessmentCompleted(row)
+      ? [fact(t('assessment.field.verdictByName'), row.verdictByName)]
+      : []),
     ...(row.form ? [fact(t('assessment.fact.form'), t(`assessment.form.${row.form}`))] : []),
     ...(row.dueOn ? [fact(t('assessment.fact.dueOn'), day(row.dueOn))] : []),
     ...(row.state === 'preparing' || isFromReceivedReport(row)
@@ -284,7 +290,7 @@ function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPa
         ]
       : []),
     ...(row.onPaper || isFromReceivedReport(row) ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))] : []),
-    ...(isCompleted(row)
+    ...(isAssessmentCompleted(row)
       ? [
           fact(t('assessment.fact.improvementPlanOn'), day(row.improvementPlanOn)),
           fact(t('assessment.fact.reportedOn'), day(row.reportedOn)),

@@ -3,22 +3,22 @@
 import {type Reader, translator} from '#core'
 import {
   applyOfficeWording,
-  auditUnitNames,
   defineAuditMemorandum,
   deputyApprovalRoute,
   governorApprovalRoute,
+  loadAuditUnitNames,
 } from '#modules/audit'
 import {type ApprovalKind, type ApprovalRequest, diffDocumentLines, listRecordDecisions} from '#services/approvals'
 import {assessmentById, assessments} from './assessment.store.ts'
-import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'
-import {assessmentBody} from './assessment-document.ts'
+import {assessmentApprovalKindName, assessmentPath, assessmentSubject} from './assessment.ts'
+import {buildAssessmentReportBody} from './assessment-document.ts'
 import {readAssessmentReportContent, readPlanWarnings} from './assessment-letter.paper.ts'
 import {applyAssessmentDecision, proposeAssessment, reopenAssessmentReport} from './assessment-report.actions.ts'
 import {readAssessmentReportData} from './read-report.ts'
-import {scaleCaveat} from './scale-caveat.ts'
+import {loadUnconfirmedScaleWarning} from './scale-caveat.ts'
 
-export const assessmentSheet = defineAuditMemorandum({
-  matter: assessmentMatter,
+export const assessmentMemorandumTemplate = defineAuditMemorandum({
+  matter: assessmentApprovalKindName,
   subject: assessmentSubject,
   back: assessmentPath,
   draw: async (db, id) => readAssessmentReportContent(db, await assessmentById(db, id)),
@@ -39,15 +39,15 @@ export const assessmentApproval: ApprovalKind = {
     const row = await assessmentById(db, subjectId)
     if (!row) return []
     const [request] = await listRecordDecisions(db, assessmentSubject, subjectId)
-    const body = assessmentBody(await readAssessmentReportData(db, row), document)
+    const body = buildAssessmentReportBody(await readAssessmentReportData(db, row), document)
     return diffDocumentLines(document, await applyOfficeWording(db, body, subjectId, request?.id))
   },
   earliestDay: async (db, id) => (await assessmentById(db, id))?.completedOn,
   warnings: async ({db}, id, lang) =>
     (await readPlanWarnings(db, id)).map(({key, values}) => translator(lang)(key, values)),
-  doubt: scaleCaveat,
-  printed: assessmentSheet,
-  requireAuthor: assessmentSheet.requireAuthor,
+  doubt: loadUnconfirmedScaleWarning,
+  printed: assessmentMemorandumTemplate,
+  requireAuthor: assessmentMemorandumTemplate.requireAuthor,
   propose: proposeAssessment,
   ended: applyAssessmentDecision,
   reopen: reopenAssessmentReport,
@@ -56,6 +56,6 @@ export const assessmentApproval: ApprovalKind = {
 async function buildApprovalRequest(db: Reader, id: string): Promise<ApprovalRequest | null> {
   const content = await readAssessmentReportContent(db, await assessmentById(db, id))
   if (!content) return null
-  const unitName = (await auditUnitNames(db, [content.unitId])).get(content.unitId) ?? ''
+  const unitName = (await loadAuditUnitNames(db, [content.unitId])).get(content.unitId) ?? ''
   return {...content, unitName, amount: null, asks: 'information'}
 }

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, pluckIds} from '#lib'
-import {listApprovalRefs, listOwnAuditUnits} from '#modules/audit'
+import {listApprovalRequestSummaries, listOwnAuditUnits} from '#modules/audit'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -17,7 +17,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {cyclePanel} from '../cycle/cycle.page.ts'
+import {buildAssessmentTimelinePanel} from '../cycle/cycle.page.ts'
 import {stepsOfAssessment} from '../cycle/cycle.store.ts'
 import type {AssessmentCycle} from '../cycle/cycle.ts'
 import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
@@ -38,7 +38,7 @@ import {
   assessmentPath,
   assessmentsPath,
   externalAssessmentsPath,
-  isCompleted,
+  isAssessmentCompleted,
   isFromReceivedReport,
   isSelfAssessment,
 } from './assessment.ts'
@@ -84,7 +84,7 @@ function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, l
       canSome(ability, 'read', 'ImprovementAction') && rows.filter(({completedOn}) => completedOn !== null).length > 1
         ? `${assessmentsPath}/comparison`
         : null,
-    cycle: cycle && cyclePanel({cycle, rows}, {lang, today, t}),
+    cycle: cycle && buildAssessmentTimelinePanel({cycle, rows}, {lang, today, t}),
     items: rows.map((row) => ({
       id: row.id,
       href: assessmentPath(row.id),
@@ -125,7 +125,7 @@ async function loadAssessments(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'QualityAssessment')) throw notFound()
   const rows = await visibleAssessments(deps.db, ability)
-  const scores = await scoresOfAssessments(deps.db, pluckIds(rows.filter(isCompleted)))
+  const scores = await scoresOfAssessments(deps.db, pluckIds(rows.filter(isAssessmentCompleted)))
   const [unit] = await listOwnAuditUnits(deps.db, ability, 'read', 'ImprovementAction')
   const cycle = unit ? await loadAssessmentCycle(deps, unit.id) : null
   return assessmentsPage({rows, scores, cycle}, getPageReader(ctx, deps))
@@ -213,7 +213,7 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, unitId} = row
   // an external assessor sees the assessment and its improvements, but not the unit's preparation
   const unitSide = can(caller.ability, 'read', 'ImprovementAction', {unitId})
-  const actions = isCompleted(row) ? await listAssessmentImprovements(db, id) : null
+  const actions = isAssessmentCompleted(row) ? await listAssessmentImprovements(db, id) : null
   const today = deps.clock.today()
   const prepared = unitSide && !isSelfAssessment(row)
   const inUse = await readEditionInUse(db, unitId, today)
@@ -234,7 +234,7 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     inUse,
     previousLetter: prepared ? await findPreviousLetter(db, row) : null,
     files: isFromReceivedReport(row) ? await listFileViews(deps, 'QualityAssessment', id, translatorFor(ctx)) : [],
-    papers: unitSide ? await listApprovalRefs(db, 'QualityAssessment', id) : [],
+    papers: unitSide ? await listApprovalRequestSummaries(db, 'QualityAssessment', id) : [],
     panels: await loadRecordPanels(deps, caller, {subject: 'QualityAssessment', id}, lang),
     history: await loadTimeline(deps, caller, 'QualityAssessment', id, lang),
   }

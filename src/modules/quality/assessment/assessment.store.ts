@@ -94,7 +94,7 @@ const answeringCountQuery = cachedQuery((db: Reader, {unitIds}: {unitIds: readon
 )
 
 /** Lists the external assessments whose draft results await a response from one of these audit units. */
-export const listDraftsToAnswer = async (db: Reader, unitIds: readonly string[]) =>
+export const listAssessmentDraftsAwaitingResponse = async (db: Reader, unitIds: readonly string[]) =>
   unitIds.length === 0 ? [] : answeringCountQuery(db, {unitIds})
 
 const awaitingHeadQuery = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) => {
@@ -148,7 +148,7 @@ export const readPreviousAssessments = async (db: Reader, ids: readonly string[]
         .execute()
 
 /** Loads a batch of external assessments for the compliance rules. */
-export async function externalAssessments(db: Reader, which: RecordBatch): Promise<QualityAssessmentTable[]> {
+export async function loadExternalAssessmentBatch(db: Reader, which: RecordBatch): Promise<QualityAssessmentTable[]> {
   if ('ids' in which && which.ids.length === 0) return []
   return readBatch(db.selectFrom('qualityAssessment').selectAll().where('kind', '<>', selfAssessmentKind), 'id', which)
 }

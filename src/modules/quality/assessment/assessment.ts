@@ -2,7 +2,7 @@
 import {type Day, fiscalYearOf} from '#thai'
 import type {AssessmentState, PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-export const assessmentMatter = 'quality-assessment'
+export const assessmentApprovalKindName = 'quality-assessment'
 
 export const assessmentSubject = 'QualityAssessment'
 export const assessmentsPath = '/audit/quality/assessments'
@@ -27,14 +27,15 @@ export const isAssessorsTurn = (state: AssessmentState): boolean =>
  * concluded before that. Always true for a self-assessment, and for an assessment on paper, where the unit responds
  * outside Mukda.
  */
-export const hasUnitBeenHeard = (row: Row): boolean =>
+export const hasUnitHadChanceToRespond = (row: Row): boolean =>
   isSelfAssessment(row) || row.onPaper === 1 || row.state === 'finalising'
 
 /**
  * Whether the report has not yet been submitted to the governor, so that the assessment may still be discarded or
  * reopened.
  */
-export const isBeforeReport = ({state}: Pick<Row, 'state'>): boolean => state !== 'proposed' && state !== 'reported'
+export const isAssessmentReportUnsubmitted = ({state}: Pick<Row, 'state'>): boolean =>
+  state !== 'proposed' && state !== 'reported'
 
 /**
  * Whether the assessment was made on paper in a past fiscal year. The governor may then have seen its report on paper
@@ -69,14 +70,15 @@ export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable,
 export const canAmendAssessment = (row: QualityAssessmentTable): boolean =>
   row.state === 'reported' && !isReportedOnPaper(row)
 
-export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean => completedOn !== null
+export const isAssessmentCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean =>
+  completedOn !== null
 
 /**
  * Whether preparation steps can still be pending. They end when the assessment is completed, except for an assessment
  * on paper, whose certificate arrives later.
  */
 export const canHavePendingSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
-  !isCompleted(row) || row.onPaper === 1
+  !isAssessmentCompleted(row) || row.onPaper === 1
 
 export const externalAssessmentForms = ['full', 'validated-self-assessment'] as const
 
@@ -91,7 +93,7 @@ export const isReportedOnPaper = (row: Pick<QualityAssessmentTable, 'state' | 'd
  * Returns the date on which an assessment was reported to the governor, and the fiscal year to which that report is
  * attributed. This is the assessment's fiscal year, or the year of the report date if that is earlier.
  */
-export const toAssessmentReportAct = ({
+export const getAssessmentReportDateAndYear = ({
   id,
   fiscalYear,
   reportedOn,
@@ -116,8 +118,8 @@ export const isFromReceivedReport = ({assessorNames}: Pick<QualityAssessmentTabl
  */
 export const acceptsReceivedReport = (row: QualityAssessmentTable): boolean =>
   !isSelfAssessment(row) &&
-  (isBeforeReport(row) || isReportedOnPaper(row)) &&
-  (!isCompleted(row) || isFromReceivedReport(row) || row.onPaper === 1)
+  (isAssessmentReportUnsubmitted(row) || isReportedOnPaper(row)) &&
+  (!isAssessmentCompleted(row) || isFromReceivedReport(row) || row.onPaper === 1)
 
 export const mayWithdrawReport = (row: QualityAssessmentTable): boolean =>
   isFromReceivedReport(row) && acceptsReceivedReport(row) && !isBeingAmended(row) && row.sentOn === null

@@ -3,10 +3,10 @@ import type {Facts, RuleSubject, RuleTerm, Subject} from '#core/rules'
 import {assessorsById, loadAssessorConflictRecords} from '../assessor/assessor.store.ts'
 import {findAssessorConflicts} from '../assessor/conflict-of-interest.ts'
 import {listAssessmentSelections} from '../assessor/selection.store.ts'
-import {listAssessmentAuthors, type SelectedAssessor, teamFacts} from '../assessor/selection.ts'
-import {externalAssessmentForm} from '../resolving-forms.ts'
+import {buildAssessorTeamRuleFacts, listAssessmentAuthors, type SelectedAssessor} from '../assessor/selection.ts'
+import {findFormToFixExternalAssessmentBreach} from '../resolving-forms.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
-import {countRatedStandards, externalAssessments} from './assessment.store.ts'
+import {countRatedStandards, loadExternalAssessmentBatch} from './assessment.store.ts'
 import {assessmentSubject, isFromReceivedReport} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
@@ -56,7 +56,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts({db, clock}, which, on = null) {
     const day = on ?? clock.today()
-    const rows = await externalAssessments(db, which)
+    const rows = await loadExternalAssessmentBatch(db, which)
     const ids = rows.map(({id}) => id)
     const rated = await countRatedStandards(db, ids)
     const completed = new Map(rows.map(({id, completedOn}) => [id, completedOn]))
@@ -85,17 +85,17 @@ export const externalAssessmentRuleSubject: RuleSubject = {
       facts: {
         completedOn: row.completedOn,
         ...(row.assessorsConfirmed ? {assessorsIndependent: true, assessorsQualified: true} : {}),
-        ...teamFacts(row.kind, listAssessmentAuthors(row, teams.get(row.id) ?? [])),
+        ...buildAssessorTeamRuleFacts(row.kind, listAssessmentAuthors(row, teams.get(row.id) ?? [])),
         standardsInForce: requireStandardsEdition(row.edition).standards.length,
         ...resultFacts(row, rated.get(row.id)),
       },
     }))
   },
-  mend: externalAssessmentForm,
+  mend: findFormToFixExternalAssessmentBreach,
   touchedBy: {
     // A change to these records can affect whether an assessor is independent and qualified.
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],
-    ids: async (db) => (await externalAssessments(db, {after: null, limit: maxRechecked})).map(({id}) => id),
+    ids: async (db) => (await loadExternalAssessmentBatch(db, {after: null, limit: maxRechecked})).map(({id}) => id),
   },
 }
 

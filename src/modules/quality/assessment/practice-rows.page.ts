@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {sumCounts} from '#lib'
 import type {Lang} from '#thai'
 import type {StandardsEdition} from '../standard/standard.ts'
-import {assessmentPath, hasUnitBeenHeard, isOpenForScoring, isSelfAssessment} from './assessment.ts'
+import {assessmentPath, hasUnitHadChanceToRespond, isOpenForScoring, isSelfAssessment} from './assessment.ts'
 import {shortScoreBadge} from './assessment-text.page.ts'
 import {
   averageScoresByStandard,
@@ -22,7 +22,7 @@ export const practicePath = (id: string, code: string): string => `${assessmentP
 type PracticeRowsPageData = {row: QualityAssessmentTable; by: StandardsEdition; scores: readonly PracticeScoreTable[]}
 type Locale = {lang: Lang; t: Translate}
 
-export function practiceGroups({row, by, scores}: PracticeRowsPageData, {lang, t}: Locale) {
+export function buildPracticeGroups({row, by, scores}: PracticeRowsPageData, {lang, t}: Locale) {
   const found = new Map(scores.map((each) => [each.practice, each]))
   const standings = averageScoresByStandard(scores)
   const practices = Map.groupBy(listEditionPractices(by), ({standard}) => standard.group)
@@ -68,7 +68,7 @@ export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageDa
       const lack = score ? of(score) : null
       return lack ? [{practice: practice.code, lack}] : []
     })
-  const forDraft = hasUnitBeenHeard(row) ? [] : lacking((score) => findMissingDraftPart(score, by.scale))
+  const forDraft = hasUnitHadChanceToRespond(row) ? [] : lacking((score) => findMissingDraftPart(score, by.scale))
   const lacks =
     forDraft.length > 0 ? forDraft : lacking((score) => findMissingPracticePart(score, by.scale, row.onPaper === 0))
   if (lacks.length === 0) return null

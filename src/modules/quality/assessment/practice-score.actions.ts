@@ -96,7 +96,7 @@ async function lockForAnswering(tx: Tx, id: string): Promise<QualityAssessmentTa
   return row
 }
 
-export async function answerPractice(
+export async function respondToPracticeScore(
   tx: Tx,
   id: string,
   practice: string,
@@ -111,7 +111,7 @@ export async function answerPractice(
  * Sends the audit unit's responses to the draft results back to the assessors. The unit is taken to accept every score
  * to which it did not respond.
  */
-export async function returnAnswers(tx: Tx, id: string): Promise<void> {
+export async function submitResponsesToAssessors(tx: Tx, id: string): Promise<void> {
   const row = await lockForAnswering(tx, id)
   await assessments.change(tx, row, {state: 'finalising'}, 'answers-returned')
 }

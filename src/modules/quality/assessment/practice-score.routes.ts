@@ -20,14 +20,19 @@ import {readReadiness} from '../readiness/read-readiness.ts'
 import {buildEvidencePanel, listAddedEvidence} from '../readiness/shown-evidence.page.ts'
 import type {Standard} from '../standard/standard.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
-import {practiceFields, practiceScoreSchema, scoreRows, validateGapAndRemedy} from './assessment.fields.ts'
+import {buildScoreTableField, practiceFields, practiceScoreSchema, validateGapAndRemedy} from './assessment.fields.ts'
 import {requireVisibleAssessment} from './assessment.routes.ts'
 import {listUnitAssessments} from './assessment.store.ts'
-import {assessmentPath, assessmentsPath, isCompleted, isOpenForScoring} from './assessment.ts'
+import {assessmentPath, assessmentsPath, isAssessmentCompleted, isOpenForScoring} from './assessment.ts'
 import {assessmentCrumbs, loadAssessment} from './assessment-forms.ts'
 import {scoreOptions} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
-import {answerPractice, requirePractice, savePracticeScore, savePracticeScores} from './practice-score.actions.ts'
+import {
+  requirePractice,
+  respondToPracticeScore,
+  savePracticeScore,
+  savePracticeScores,
+} from './practice-score.actions.ts'
 import {type PracticePageData, practicePage, practicePartLabelKey, scoreTablePage} from './practice-score.page.ts'
 import {scoresOfAssessments, suggestPreviousReasons} from './practice-score.store.ts'
 import {findMissingDraftPart, listEditionPractices} from './practice-score.ts'
@@ -70,12 +75,12 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
       }
     },
     requireOpen: ({row}) => requireScoring(row),
-    fields: {rows: scoreRows([])},
+    fields: {rows: buildScoreTableField([])},
     adapt({row, by, scores}, ctx) {
       const codes = listEditionPractices(by)
         .map(({practice}) => practice.code)
         .filter((code) => scores.some(({practice}) => practice === code))
-      return {rows: scoreRows(codes, by.scale, scoreOptions(by.scale, row.lang, translatorFor(ctx)))}
+      return {rows: buildScoreTableField(codes, by.scale, scoreOptions(by.scale, row.lang, translatorFor(ctx)))}
     },
     widgets: ({scores, offers}) =>
       Object.fromEntries(
@@ -135,7 +140,7 @@ function practiceFormRoutes(router: Routes, deps: Deps): void {
     path: `${assessmentRoute}/practices/:practice/edit`,
     requireOpen: ({row}) => requireScoring(row),
     fields: practiceFields,
-    adapt: ({by}) => ({score: field.parsedBy(practiceFields.score, practiceScoreSchema(by.scale))}),
+    adapt: ({by}) => ({score: field.withSchema(practiceFields.score, practiceScoreSchema(by.scale))}),
     widgets: ({row, by, offer}, t) => ({
       keepReason: offerWidget(offer),
       score: {options: scoreOptions(by.scale, row.lang, t)},
@@ -182,7 +187,8 @@ function practiceFormRoutes(router: Routes, deps: Deps): void {
       lead: [score.reason, score.gap, score.remedy].filter(Boolean).join(' · ') || practice[row.lang],
       verb: t('form.save'),
     }),
-    run: (tx, {row, practice}, {answer}, {version}) => answerPractice(tx, row.id, practice.code, {answer, version}),
+    run: (tx, {row, practice}, {answer}, {version}) =>
+      respondToPracticeScore(tx, row.id, practice.code, {answer, version}),
     flash: 'assessment.said.answered',
   })
 }
@@ -206,7 +212,8 @@ async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticePageData> {
   const unitSide = canReadUnitProgramme(ctx, row)
   const others = await assessmentsBefore(ctx, deps, row)
   const scores = await scoresOfAssessments(db, pluckIds(others.slice(0, maxEarlierAssessments)))
-  const earlier = unitSide && !isCompleted(row) ? await readEarlierImprovements(db, row, deps.clock.today()) : []
+  const earlier =
+    unitSide && !isAssessmentCompleted(row) ? await readEarlierImprovements(db, row, deps.clock.today()) : []
   return {
     row,
     by,

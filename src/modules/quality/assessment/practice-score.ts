@@ -11,12 +11,12 @@ import {
 } from '../standard/standard.ts'
 import type {PracticeScoreTable} from './tables.ts'
 
-export const notApplicable = 'na'
+export const notApplicableScore = 'na'
 
 /** The scores that a scale allows, best first. */
 export const listAllowedScores = ({levels, notApplicable: mayLack}: ScoringScale): string[] => [
   ...levels.map(({score}) => String(score)),
-  ...(mayLack ? [notApplicable] : []),
+  ...(mayLack ? [notApplicableScore] : []),
 ]
 
 /** The highest score of a scale. */
@@ -24,7 +24,7 @@ export const highestScaleScore = ({levels}: ScoringScale): number => Math.max(..
 
 /** Whether a score is below half of the highest one. Such a score needs a gap and a remedy. */
 export const isLowScore = (score: string | null, scale: ScoringScale): boolean =>
-  score !== null && score !== notApplicable && Number(score) * 2 < highestScaleScore(scale)
+  score !== null && score !== notApplicableScore && Number(score) * 2 < highestScaleScore(scale)
 
 export type MissingPracticePart = 'score' | 'reason' | 'remedy'
 
@@ -53,7 +53,7 @@ export const listEditionPractices = ({standards}: StandardsEdition): StandardPra
   standards.flatMap((standard) => standard.practices.map((practice) => ({standard, practice})))
 
 const scoreToPoints = (score: string | null): number | null =>
-  score === null || score === notApplicable ? null : Number(score)
+  score === null || score === notApplicableScore ? null : Number(score)
 
 /**
  * Calculates an assessment's overall percentage from the scores entered so far. Returns null if every practice is

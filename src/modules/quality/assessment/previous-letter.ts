@@ -5,7 +5,7 @@ import {
   listDocumentEditions,
   loadDocumentEdition,
   loadLastEditionModel,
-  readArchivedLetter,
+  parseArchivedLetterNumber,
 } from '#services/documents'
 import {formatDay} from '#thai'
 import {assessmentPath} from './assessment.ts'
@@ -25,7 +25,7 @@ export async function findPreviousLetter(db: Reader, row: QualityAssessmentTable
   const {model} = await loadDocumentEdition(db, assessmentLetterKind, id, previous.edition)
   const original = await findSignedOriginal(db, previous.id)
   return {
-    number: original?.letter ?? readArchivedLetter(model).letter ?? null,
+    number: original?.letter ?? parseArchivedLetterNumber(model).letter ?? null,
     day: original?.signedOn ?? previous.issuedOn,
     href: `${assessmentPath(id)}/letter?edition=${previous.edition}`,
     isLatest: previous === editions.at(-1),

@@ -6,7 +6,7 @@ import {withdrawReturnedRequest} from '#services/approvals'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
 import {removeRecommendations, saveListedRecommendations} from '../improvement/recommendation.actions.ts'
 import {validateRecommendations} from '../improvement/recommendation.fields.ts'
@@ -15,7 +15,7 @@ import {findStandardsEdition} from '../standard/standard.ts'
 import {addAssessment, completeAssessment, discardAssessment} from './assessment.actions.ts'
 import {type ReceivedReport, validateConclusionDates} from './assessment.fields.ts'
 import {assessments, listUnitAssessments} from './assessment.store.ts'
-import {acceptsReceivedReport, assessmentSubject, isCompleted, mayWithdrawReport} from './assessment.ts'
+import {acceptsReceivedReport, assessmentSubject, isAssessmentCompleted, mayWithdrawReport} from './assessment.ts'
 import {validateNotAfter} from './assessment-dates.actions.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
 import {hasScoreSheet} from './practice-score.store.ts'
@@ -25,7 +25,7 @@ export function validateReceivedReport(input: Partial<ReceivedReport>, today: Da
   const {edition} = input
   return [
     ...validateConclusionDates(input, today),
-    ...(edition && !findStandardsEdition(edition) ? [problemAt('edition', 'form.choiceUnknown')] : []),
+    ...(edition && !findStandardsEdition(edition) ? [buildFieldError('edition', 'form.choiceUnknown')] : []),
     ...validateRecommendations(input.recommendations),
   ]
 }
@@ -39,7 +39,7 @@ export async function addReceivedReport(tx: Tx, deps: Deps, unitId: string, inpu
   const {kind, form, completedOn} = input
   const fiscalYear = input.year ?? fiscalYearOf(completedOn)
   const begun = (await listUnitAssessments(tx.db, unitId)).find(
-    (row) => row.kind === kind && row.fiscalYear === fiscalYear && !isCompleted(row),
+    (row) => row.kind === kind && row.fiscalYear === fiscalYear && !isAssessmentCompleted(row),
   )
   const {edition} = await readEditionInUse(tx.db, unitId, completedOn)
   const row = {unitId, kind, form, fiscalYear, edition, onPaper: 1, startsOn: completedOn, state: 'preparing'} as const

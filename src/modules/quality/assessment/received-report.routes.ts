@@ -6,8 +6,8 @@ import {type Ctx, field, formGroup, type Routes, type ShownForm, withdrawalForm}
 import {optionalText} from '#web/fields'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
 import {
+  buildRecommendationRowsField,
   groupRecommendationFields,
-  recommendationRows,
   recommendationValues,
 } from '../improvement/recommendation.fields.ts'
 import {listStandardsEditions} from '../standard/standard.ts'
@@ -17,8 +17,8 @@ import {
   assessmentSubject,
   assessmentsPath,
   externalAssessmentsPath,
+  isAssessmentCompleted,
   isBeingAmended,
-  isCompleted,
   receivedReportPath,
 } from './assessment.ts'
 import {assessmentCrumbs, loadAssessment, loadAuditUnit} from './assessment-forms.ts'
@@ -70,8 +70,8 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertAcceptsReceivedReport,
     ...reportForm,
     adapt: async (row, ctx) => ({
-      recommendations: recommendationRows(await listAssessmentImprovements(deps.db, row.id), ctx),
-      ...(!isCompleted(row) && {reason: null}),
+      recommendations: buildRecommendationRowsField(await listAssessmentImprovements(deps.db, row.id), ctx),
+      ...(!isAssessmentCompleted(row) && {reason: null}),
       ...(isBeingAmended(row) && {
         improvementPlanOn: null,
         reportedOn: null,

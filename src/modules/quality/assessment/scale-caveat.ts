@@ -9,7 +9,7 @@ import {calculateAssessmentResult} from './practice-score.ts'
 export const isScaleChecked = (db: Reader): Promise<boolean> => isSourceConfirmed(db, 'audit.qualityLevelsChecked')
 
 /** Returns the caveat for an assessment whose result was calculated with levels that nobody has confirmed. */
-export async function scaleCaveat(db: Reader, id: string, t: Translate): Promise<string | undefined> {
+export async function loadUnconfirmedScaleWarning(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const row = await assessmentById(db, id)
   if (!row) return undefined
   const {scale} = requireStandardsEdition(row.edition)

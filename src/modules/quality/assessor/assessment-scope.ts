@@ -11,7 +11,7 @@ const tagSampledEngagement = (engagementId: string): string => `sampled ${engage
  */
 const tagAssessedUnit = (unitId: string): string => `assessed ${unitId}`
 
-export const assessmentScope: ResolveScope = async (db, grants) => {
+export const resolveAssessmentScope: ResolveScope = async (db, grants) => {
   const ids = grants.flatMap(({scopeId}) => scopeId ?? [])
   const engagements = await mapSampledEngagementIds(db, ids)
   const units = await mapAssessedUnitIds(db, ids)

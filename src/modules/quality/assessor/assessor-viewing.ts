@@ -4,7 +4,7 @@ import {type Actor, type Caller, canSome, type Deps, type Module, type RecordKin
 import {forbidden, startOfBangkokDay} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessorSelectionState, assessorTeamPath} from './assessor.ts'
-import {findLatestSelection} from './selection.store.ts'
+import {findLatestAssessorSelection} from './selection.store.ts'
 
 export const assessorViewSubject = 'AssessorView'
 
@@ -89,7 +89,7 @@ const extractRecordIds = (path: string): Record<string, string> =>
 async function refuseOutsideTerm(deps: Deps, {actor, ability}: Caller): Promise<void> {
   if (actor.accountId === null || actor.officialId !== null) return
   if (canSome(ability, 'read', 'AnnualAuditPlan') || canSome(ability, 'read', 'Engagement')) return
-  const part = await findLatestSelection(deps.db, actor.accountId)
+  const part = await findLatestAssessorSelection(deps.db, actor.accountId)
   if (!part) return
   const state = assessorSelectionState(part, deps.clock.today())
   if (state === 'to-come') throw forbidden('assessor.notYet', {day: part.fromDay})

@@ -27,7 +27,7 @@ export const assessorSelectionFields = {
   role: field.radios(assessorRoles, 'assessor.role'),
   reason: field.textarea(4000, {label: 'assessor.field.selectionReason'}),
   // Parsed as optional: the action requires an account name unless the assessment is made on paper.
-  accountName: field.parsedBy(field.text(40, {help: 'assessor.help.account', autocomplete: 'off'}), optionalText(40)),
+  accountName: field.withSchema(field.text(40, {help: 'assessor.help.account', autocomplete: 'off'}), optionalText(40)),
   fromDay: field.date(),
   toDay: field.date({help: true}),
   declaredOn: field.actDay({help: 'assessor.help.declaredForAssessment', optional: true}),

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {requireOwnAuditUnit} from '#modules/audit'
 import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
-import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
+import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {
@@ -128,7 +128,7 @@ function assessorPage({row, ties, parts, assessments, history}: AssessorPageData
         badge: selectionBadge(assessorSelectionState(part, today), t),
       }
     }),
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 

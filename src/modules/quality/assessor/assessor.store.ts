@@ -1,5 +1,5 @@
 import {type Ability, awaitAll, entity, type Reader} from '#core'
-import {listAuditUnitKin} from '#modules/audit'
+import {listAuditUnitRelatives} from '#modules/audit'
 import {
   findOfficialsByName,
   listOfficialRelatives,
@@ -14,7 +14,7 @@ import {
   type AssessorConflict,
   type AssessorConflictRecords,
   findAssessorConflicts,
-  officeKey,
+  officeNameComparisonKey,
 } from './conflict-of-interest.ts'
 import type {AssessorTable} from './tables.ts'
 
@@ -70,7 +70,7 @@ export async function loadAssessorConflictRecords(
     called,
     tenure: officials.then((ids) => loadOfficialTenures(db, [...new Set(ids)])),
     relatives: auditors.then((ids) => listOfficialRelatives(db, ids, day)),
-    kin: listAuditUnitKin(db, unitId, day),
+    kin: listAuditUnitRelatives(db, unitId, day),
     assessedByUs: loadReciprocalAssessmentDates(db, unitId),
     years: readSetting(db, 'quality.independenceYears', day),
   })
@@ -85,5 +85,5 @@ async function loadReciprocalAssessmentDates(db: Reader, unitId: string): Promis
     .where('assessedByUsOn', 'is not', null)
     .orderBy('assessedByUsOn')
     .execute()
-  return new Map(rows.map(({office, assessedByUsOn}) => [officeKey(office), assessedByUsOn ?? '']))
+  return new Map(rows.map(({office, assessedByUsOn}) => [officeNameComparisonKey(office), assessedByUsOn ?? '']))
 }

@@ -1,11 +1,11 @@
 import {canSome} from '#core'
-import {countTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks} from '#services/tasks'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {
   assessmentPath,
   assessmentSubject,
+  isAssessmentCompleted,
   isAssessorsTurn,
-  isCompleted,
   selfAssessmentKind,
 } from '../assessment/assessment.ts'
 import {canSeeAssessmentFieldwork} from './assessment-scope.ts'
@@ -32,11 +32,11 @@ export const assessorTasks: ReadTasks = async ({db, clock}, {ability, actor}) =>
       })
   if (!canSome(ability, 'edit', assessmentSubject)) return []
   const open = (await visibleAssessments(db, ability)).filter(
-    (row) => row.kind !== selfAssessmentKind && !isCompleted(row),
+    (row) => row.kind !== selfAssessmentKind && !isAssessmentCompleted(row),
   )
   const teams = await Promise.all(open.map((assessment) => readAssessorTeam(db, assessment, today)))
   return teams.flatMap((team, at) => {
     const tied = team.filter(({part, ties}) => ties.length > 0 && assessorSelectionState(part, today) !== 'ended')
-    return countTask('assessor.tile.tied', tied.length, assessorTeamPath(open[at]?.id ?? ''))
+    return buildSummaryTask('assessor.tile.tied', tied.length, assessorTeamPath(open[at]?.id ?? ''))
   })
 }

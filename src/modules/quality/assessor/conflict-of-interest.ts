@@ -36,7 +36,7 @@ type AssessorDetails = Pick<
 >
 
 /** The name of an office without spaces, because people type it differently. */
-export const officeKey = (office: string): string => office.replace(/\s+/g, '')
+export const officeNameComparisonKey = (office: string): string => office.replace(/\s+/g, '')
 
 export function findAssessorConflicts(
   assessor: AssessorDetails,
@@ -113,7 +113,7 @@ function findReciprocalConflicts(
   records: AssessorConflictRecords,
   day: Day,
 ): AssessorConflict[] {
-  const last = [assessedByUsOn, records.assessedByUs.get(officeKey(office)) ?? null]
+  const last = [assessedByUsOn, records.assessedByUs.get(officeNameComparisonKey(office)) ?? null]
     .filter((each) => each !== null)
     .sort()
     .at(-1)

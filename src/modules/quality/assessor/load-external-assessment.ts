@@ -2,7 +2,7 @@ import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type Ctx, idParam} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
-import {assessmentSubject, isCompleted, selfAssessmentKind} from '../assessment/assessment.ts'
+import {assessmentSubject, isAssessmentCompleted, selfAssessmentKind} from '../assessment/assessment.ts'
 import type {LoadedAssessment} from '../assessment/assessment-forms.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {canSeeAssessmentFieldwork} from './assessment-scope.ts'
@@ -25,5 +25,5 @@ export async function loadExternalAssessment(
 }
 
 export function assertAssessmentNotCompleted(assessment: QualityAssessmentTable): void {
-  if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
+  if (isAssessmentCompleted(assessment)) throw conflict('assessor.problem.completed')
 }

@@ -4,9 +4,9 @@ import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {endGrantsOverRecord, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
 import {addMonths, addYears} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
-import {isBeforeReport, isCompleted, isSelfAssessment} from '../assessment/assessment.ts'
+import {isAssessmentCompleted, isAssessmentReportUnsubmitted, isSelfAssessment} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {deleteSample} from '../sample/engagement-sample.store.ts'
 import type {AssessorSelectionInput} from './assessor.actions.ts'
@@ -15,11 +15,11 @@ import {assessorSelectionState, maxAssessorAccessMonths} from './assessor.ts'
 import {
   accountOfAssessor,
   assessorSelections,
-  deleteSelections,
+  deleteAssessorSelections,
   listAssessmentSelections,
   selectionsOfAssessor,
 } from './selection.store.ts'
-import {isAssessmentAuthor, isOmittedFromReport, listAssessorObstacles} from './selection.ts'
+import {isAssessmentAuthor, isOmittedFromReport, listAssessorIneligibilityReasons} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
 /** The role that lets an account see one assessment. */
@@ -49,7 +49,7 @@ export async function selectAssessor(
   {mayReuseDeclaration = false} = {},
 ): Promise<void> {
   const assessment = await lockExternalAssessment(tx, id)
-  if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
+  if (isAssessmentCompleted(assessment)) throw conflict('assessor.problem.completed')
   const assessor = await assessors.one(tx.db, tx.ability, input.assessorId)
   if (!assessor || assessor.unitId !== assessment.unitId) throw invalidField('assessorId', 'form.choiceUnknown')
   const account = await findAssessorAccount(tx, assessment, input)
@@ -79,7 +79,7 @@ async function validateSelection(
     message: {key: `assessor.problem.${key}`, ...(values ? {values} : {})},
   })
   const ties = (await loadAssessorConflicts(tx.db, assessment.unitId, [assessor], tx.today)).get(assessor.id) ?? []
-  const problems: Problem[] = listAssessorObstacles(assessment.kind, assessor, ties).map((message) => ({
+  const problems: Problem[] = listAssessorIneligibilityReasons(assessment.kind, assessor, ties).map((message) => ({
     field: 'assessorId',
     message,
   }))
@@ -161,17 +161,17 @@ async function validateDeclaration(
   mayReuse = false,
 ): Promise<Problem[]> {
   if (declaredOn === null) return []
-  if (declaredOn > tx.today) return [problemAt('declaredOn', 'assessor.problem.notYet')]
+  if (declaredOn > tx.today) return [buildFieldError('declaredOn', 'assessor.problem.notYet')]
   const isUsed = (await selectionsOfAssessor(tx.db, assessorId)).some(
     (part) => part.assessmentId !== assessmentId && part.declaredOn === declaredOn,
   )
   return (isUsed && !mayReuse) || declaredOn < addYears(fromDay, -1)
-    ? [problemAt('declaredOn', 'assessor.problem.oldDeclaration', {day: declaredOn})]
+    ? [buildFieldError('declaredOn', 'assessor.problem.oldDeclaration', {day: declaredOn})]
     : []
 }
 
 /** Records or corrects the date of an assessor's declaration for one assessment. */
-export const declarationCorrection = assessorSelections.correction({
+export const assessorDeclarationDateCorrection = assessorSelections.correction({
   parent: lockExternalAssessment,
   async apply(tx, part, {declaredOn}: {declaredOn: string}) {
     const problems = await validateDeclaration(tx, {...part, declaredOn})
@@ -214,12 +214,12 @@ export const assessorAccessRenewal = assessorSelections.correction({
  * Removes a selection that was entered by mistake.
  * @throws Refusal conflict: a submitted report names the assessor
  */
-export const selectionWithdrawal = assessorSelections.withdrawal({
+export const assessorSelectionWithdrawal = assessorSelections.withdrawal({
   parent: lockExternalAssessment,
   async apply(tx, part, {reason}: ReasonOnlyInput, {parent: assessment}) {
     const [assessor] = await assessorsById(tx.db, [part.assessorId])
     const isOmitted = assessor && isOmittedFromReport(assessment, assessor)
-    if (!isBeforeReport(assessment) && !isOmitted && isAssessmentAuthor(part, assessment.completedOn))
+    if (!isAssessmentReportUnsubmitted(assessment) && !isOmitted && isAssessmentAuthor(part, assessment.completedOn))
       throw conflict('assessor.problem.inReport')
     // The account's access is revoked only if this assignment as an assessor is current or in the future. If the
     // assignment is over, any access that the account has now may come from a later assignment.
@@ -233,7 +233,7 @@ export const selectionWithdrawal = assessorSelections.withdrawal({
 export async function removeAssessorsAndSample(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {
   for (const part of await listAssessmentSelections(tx.db, [id]))
     if (part.endedOn === null) await revokeAccess(tx, part, reason)
-  await deleteSelections(tx.db, id)
+  await deleteAssessorSelections(tx.db, id)
   await deleteSample(tx.db, id)
 }
 

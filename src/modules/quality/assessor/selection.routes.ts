@@ -13,7 +13,7 @@ import {
   withdrawalForm,
   withQuery,
 } from '#web'
-import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
+import {assessmentSubject, assessmentsPath, isAssessmentCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
@@ -34,16 +34,16 @@ import {assertAssessmentNotCompleted, loadExternalAssessment} from './load-exter
 import {readAssessorTeam} from './read-team.ts'
 import {
   assessorAccessRenewal,
-  declarationCorrection,
+  assessorDeclarationDateCorrection,
+  assessorSelectionWithdrawal,
   endAssessorSelection,
   selectAssessor,
-  selectionWithdrawal,
 } from './selection.actions.ts'
 import {
   isAssessmentAuthor,
   isOmittedFromReport,
   listAssessmentAuthors,
-  listAssessorObstacles,
+  listAssessorIneligibilityReasons,
   type SelectedAssessor,
 } from './selection.ts'
 
@@ -57,7 +57,7 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
   return {
     ...pageHead(t('assessor.team'), ...crumbsToAssessment(assessment, lang, t)),
     lead: t('assessor.teamLead', {assessment: assessmentName(assessment, lang, t)}),
-    add: canEdit && !isCompleted(assessment) ? `${path}/new` : null,
+    add: canEdit && !isAssessmentCompleted(assessment) ? `${path}/new` : null,
     notices: buildConflictNotices({assessment, chosen}, canEdit, reader),
     namesInReport: splitTrimmedLines(assessment.assessorNames),
     members: chosen.map(({part, assessor, ties}) => {
@@ -137,7 +137,7 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       const rows = await registered(ctx, unitId)
       const ties = await loadAssessorConflicts(db, unitId, rows, clock.today())
       const options = rows.map((row) => {
-        const obstacles = listAssessorObstacles(kind, row, ties.get(row.id) ?? []).map(({key, values}) =>
+        const obstacles = listAssessorIneligibilityReasons(kind, row, ties.get(row.id) ?? []).map(({key, values}) =>
           t(key, values),
         )
         return {
@@ -180,7 +180,7 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
   form('declaration', {
     path: `${teamRoute}/:part/declaration`,
     load: loadPart,
-    ...correctionForm(deps, declarationCorrection),
+    ...correctionForm(deps, assessorDeclarationDateCorrection),
     fields: {declaredOn: field.actDay()},
     lead: ({assessor}) => ({name: assessor.name}),
   })
@@ -195,7 +195,7 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
   form('withdraw', {
     path: `${teamRoute}/:part/withdrawal`,
     load: loadPart,
-    ...withdrawalForm(deps, selectionWithdrawal),
+    ...withdrawalForm(deps, assessorSelectionWithdrawal),
     lead: ({assessor}) => ({name: assessor.name}),
   })
 }

@@ -37,7 +37,10 @@ export const selectionsOfAssessor = (db: Reader, assessorId: string): Promise<As
     .execute()
 
 /** Finds an account's latest selection as an assessor in any assessment. */
-export const findLatestSelection = (db: Reader, accountId: string): Promise<AssessmentAssessorTable | undefined> =>
+export const findLatestAssessorSelection = (
+  db: Reader,
+  accountId: string,
+): Promise<AssessmentAssessorTable | undefined> =>
   db
     .selectFrom('assessmentAssessor')
     .selectAll()
@@ -56,7 +59,7 @@ export const accountOfAssessor = (db: Reader, accountId: string) =>
     .executeTakeFirst()
 
 /** Removes the assessors of an assessment, and the notes they wrote. */
-export async function deleteSelections(db: Writer, assessmentId: string): Promise<void> {
+export async function deleteAssessorSelections(db: Writer, assessmentId: string): Promise<void> {
   await db.deleteFrom('assessorNote').where('assessmentId', '=', assessmentId).execute()
   await db.deleteFrom('assessmentAssessor').where('assessmentId', '=', assessmentId).execute()
 }

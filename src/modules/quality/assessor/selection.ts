@@ -20,7 +20,7 @@ function qualificationsMissing(kind: string, assessor: Pick<AssessorTable, 'qual
  * Lists the reasons why the assessor is ineligible for this type of assessment. The list is empty for an eligible
  * assessor.
  */
-export const listAssessorObstacles = (
+export const listAssessorIneligibilityReasons = (
   kind: string,
   assessor: AssessorTable,
   ties: readonly AssessorConflict[],
@@ -72,7 +72,7 @@ export const listAssessmentAuthors = (
  * Returns the facts about the team's independence and qualifications for the compliance rules. There are no facts until
  * an assessor is selected.
  */
-export function teamFacts(kind: string, team: readonly SelectedAssessor[]) {
+export function buildAssessorTeamRuleFacts(kind: string, team: readonly SelectedAssessor[]) {
   if (team.length === 0) return {}
   const holdsCia = team.some(({assessor}) => parseAssessorQualifications(assessor).includes('cia'))
   return {

@@ -1,9 +1,9 @@
 import type {Module} from '#core'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {isSelfAssessment} from '../assessment/assessment.ts'
-import {readImprovementsOpenOn, readLinkedImprovements} from '../improvement/improvement.store.ts'
+import {listUnitDuplicateImprovements, readImprovementsOpenOn} from '../improvement/improvement.store.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
-import {listAssessmentsCompletedBy, unitsWithProgramme} from '../programme/quality-programme.store.ts'
+import {listAssessmentsCompletedBy, listQualityProgrammeUnits} from '../programme/quality-programme.store.ts'
 import {readinessRuleParameters} from '../readiness/params.ts'
 import {calculateAssessmentCycle} from './cycle.ts'
 
@@ -23,8 +23,12 @@ function countExternal(open: readonly Recommendation[], linked: readonly Recomme
 }
 
 /** States an audit unit's last external assessment, the next deadline and the number of open recommendations on a day. */
-export const describeCycle: NonNullable<Module['unitStatus']> = async (deps, db, {unitId, day, t}) => {
-  const unit = (await unitsWithProgramme(db)).find(({id}) => id === unitId)
+export const describeExternalAssessmentStatus: NonNullable<Module['unitStatus']> = async (
+  deps,
+  db,
+  {unitId, day, t},
+) => {
+  const unit = (await listQualityProgrammeUnits(db)).find(({id}) => id === unitId)
   if (!unit) return []
   const completed = await listAssessmentsCompletedBy(db, [unitId], day)
   const external = completed.filter((row) => !isSelfAssessment(row))
@@ -32,7 +36,11 @@ export const describeCycle: NonNullable<Module['unitStatus']> = async (deps, db,
   const lastOn = external.at(-1)?.completedOn ?? null
   const {dueOn} = calculateAssessmentCycle(lastOn, unit.openedOn, law.number('years', day))
   const open = await readImprovementsOpenOn(db, unitId, day)
-  const fromOutside = countExternal(open, await readLinkedImprovements(db, unitId), new Set(external.map(({id}) => id)))
+  const fromOutside = countExternal(
+    open,
+    await listUnitDuplicateImprovements(db, unitId),
+    new Set(external.map(({id}) => id)),
+  )
   const sentences = [
     lastOn ? t('cycle.status.last', {day: lastOn}) : t('cycle.status.none'),
     dueOn && t(dueOn < day ? 'cycle.status.overdue' : 'cycle.status.due', {day: dueOn}),

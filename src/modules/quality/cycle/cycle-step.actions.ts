@@ -2,9 +2,9 @@ import {assertUnchanged, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {field, type VersionedInput} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
-import {isCompleted, isSelfAssessment} from '../assessment/assessment.ts'
+import {isAssessmentCompleted, isSelfAssessment} from '../assessment/assessment.ts'
 import {requireTaskOwnerName} from '../colleagues.ts'
-import {cycleSteps, stepById, stepsOfAssessment} from './cycle.store.ts'
+import {cycleSteps, findPreparationStep, stepsOfAssessment} from './cycle.store.ts'
 import type {CycleStepTable} from './tables.ts'
 
 const messagePrefix = 'cycle.stepForm'
@@ -47,7 +47,7 @@ async function toStepColumns(tx: Tx, unitId: string, {version: _, ...text}: Step
 
 export async function addCycleStep(tx: Tx, id: string, text: StepInput): Promise<void> {
   const row = await lockForPreparation(tx, id)
-  if (isCompleted(row) && text.doneOn === null) throw conflict('assessment.problem.completed')
+  if (isAssessmentCompleted(row) && text.doneOn === null) throw conflict('assessment.problem.completed')
   const input = await toStepColumns(tx, row.unitId, text)
   const place = (await stepsOfAssessment(tx.db, id)).length + 1
   await cycleSteps.add(tx, {assessmentId: id, unitId: row.unitId, place, ...input}, 'step-added')
@@ -59,7 +59,7 @@ export async function addCycleStep(tx: Tx, id: string, text: StepInput): Promise
  */
 export async function changeCycleStep(tx: Tx, id: string, stepId: string, text: StepInput): Promise<void> {
   const row = await lockForPreparation(tx, id)
-  const step = orNotFound(await stepById(tx.db, id, stepId))
+  const step = orNotFound(await findPreparationStep(tx.db, id, stepId))
   assertUnchanged(step, text.version)
   const input = await toStepColumns(tx, row.unitId, text, step)
   const verb = step.doneOn === null && input.doneOn !== null ? 'step-done' : 'step-changed'

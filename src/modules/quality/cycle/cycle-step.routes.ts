@@ -1,15 +1,15 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, confirmButton, formGroup, type Routes, translatorFor, withdrawalButton} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {assessmentCrumbs, loadAssessment} from '../assessment/assessment-forms.ts'
-import {colleagueOptions} from '../colleagues.ts'
+import {loadAuditUnitStaffOptions} from '../colleagues.ts'
 import {cycleStepPath} from './cycle.page.ts'
-import {stepById} from './cycle.store.ts'
+import {findPreparationStep} from './cycle.store.ts'
 import {addCycleStep, changeCycleStep, cycleStepFields, cycleStepWithdrawal} from './cycle-step.actions.ts'
-import {findCycleStepTask} from './step-work.ts'
+import {findPreparationStepLink} from './step-work.ts'
 
 const stepsRoute = `${assessmentsPath}/:id/steps`
 
@@ -22,11 +22,11 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
    */
   async function load(ctx: Ctx) {
     const row = await preparable(ctx)
-    const step = ctx.params.step ? await stepById(deps.db, row.id, ctx.params.step) : null
+    const step = ctx.params.step ? await findPreparationStep(deps.db, row.id, ctx.params.step) : null
     if (step === undefined) throw notFound()
     const task =
       step &&
-      findCycleStepTask(
+      findPreparationStepLink(
         step,
         {kind: row.kind, rows: await listUnitAssessments(deps.db, row.unitId)},
         row.lang,
@@ -47,7 +47,7 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
         // This check is not in `load`, because a submission for a self-assessment must reach the action, which rejects
         // it as a conflict.
         if (isSelfAssessment(row)) throw notFound()
-        const options = await colleagueOptions(deps.db, row.unitId)
+        const options = await loadAuditUnitStaffOptions(deps.db, row.unitId)
         const {ownerId, ownerName} = row.step ?? {}
         if (ownerId && !options.some(({value}) => value === ownerId))
           options.push({value: ownerId, label: ownerName ?? ''})
@@ -73,7 +73,8 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
             step?.doneOn === null ? confirmButton({action: `${cycleStepPath(step)}/removal`, ...button}, t) : null,
         }
       },
-      check: ({doneOn}) => (doneOn && doneOn > deps.clock.today() ? [problemAt('doneOn', 'cycle.problem.future')] : []),
+      check: ({doneOn}) =>
+        doneOn && doneOn > deps.clock.today() ? [buildFieldError('doneOn', 'cycle.problem.future')] : [],
       run: (tx, {id, step}, input, {version}) =>
         step ? changeCycleStep(tx, id, step.id, {...input, version}) : addCycleStep(tx, id, {...input, version}),
       flash: `cycle.said.${flash}`,

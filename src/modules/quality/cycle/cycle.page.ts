@@ -4,7 +4,7 @@ import {assessmentPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {assessmentKindLabel} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {type AssessmentCycle, cycleStepStatus} from './cycle.ts'
-import {isStepDone, type StepTask} from './step-work.ts'
+import {isStepDone, type PreparationStepLink} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
 type Reader = Pick<PageReader, 'lang' | 'today' | 't'>
@@ -17,7 +17,7 @@ type CyclePanelData = {
 }
 
 /** The years between two external assessments as a timeline: what has been done, today, and what is due. */
-export function cyclePanel({cycle, rows, steps = []}: CyclePanelData, reader: Reader) {
+export function buildAssessmentTimelinePanel({cycle, rows, steps = []}: CyclePanelData, reader: Reader) {
   const {lang, today, t} = reader
   const {from, dueOn} = cycle
   const summary = {...summariseCycle(cycle, rows, reader), steps: nextSteps(steps, reader)}
@@ -87,10 +87,10 @@ const tones = {done: 'good', late: 'attention', soon: 'info', ahead: 'neutral'} 
  * Builds the table rows for the tasks that prepare an external assessment. `taskOf` returns the link to the page where
  * a task is done, and is null for users who may not edit the tasks.
  */
-export const cycleStepRows = (
+export const buildPreparationStepRows = (
   steps: readonly CycleStepTable[],
   ofUnit: readonly QualityAssessmentTable[],
-  taskOf: ((step: CycleStepTable) => StepTask | null) | null,
+  taskOf: ((step: CycleStepTable) => PreparationStepLink | null) | null,
   {lang, today, t}: Reader,
 ) =>
   steps.map((step) => {

@@ -21,7 +21,7 @@ const daysOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =>
 )
 
 /** When the unit was last assessed by others (null: never), and when it was established (null: not known). */
-export async function readCycleDates(
+export async function readAssessmentCycleDates(
   db: Reader,
   unitId: string,
 ): Promise<{lastCompletedOn: Day | null; establishedOn: Day | null}> {
@@ -47,7 +47,11 @@ export const stepsOfAssessment = (db: Reader, assessmentId: string): Promise<Cyc
     .orderBy('id')
     .execute()
 
-export const stepById = (db: Reader, assessmentId: string, id: string): Promise<CycleStepTable | undefined> =>
+export const findPreparationStep = (
+  db: Reader,
+  assessmentId: string,
+  id: string,
+): Promise<CycleStepTable | undefined> =>
   db
     .selectFrom('cycleStep')
     .selectAll()
@@ -78,7 +82,7 @@ export async function listDueCycleSteps(db: Reader, unitIds: readonly string[], 
   return unticked.filter((step) => !isStepDone(step, assessments[units.indexOf(step.unitId)] ?? []))
 }
 
-export async function listOwnersOpenSteps(db: Reader, ownerId: string): Promise<CycleStepTable[]> {
+export async function listOpenPreparationStepsByOwner(db: Reader, ownerId: string): Promise<CycleStepTable[]> {
   const own = await db
     .selectFrom('cycleStep')
     .select(['unitId', 'dueOn'])

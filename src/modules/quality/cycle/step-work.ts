@@ -11,7 +11,7 @@ import {qualityPath} from '../quality-tabs.ts'
 import type {CycleStepTable} from './tables.ts'
 
 /** A link to the page where a preparation step is carried out. `doneOn` is the completion date, if Mukda knows it. */
-export type StepTask = {label: string; href: string; doneOn: Day | null}
+export type PreparationStepLink = {label: string; href: string; doneOn: Day | null}
 
 type StepTaskValues = {
   kind: string /** All assessments of the unit, the latest year first. */
@@ -51,12 +51,12 @@ export function isStepDone({assessmentId, name, dueOn, doneOn}: CycleStepTable, 
  * Returns the link to the page where a step is carried out. Returns null for steps without such a page, including steps
  * that the unit added or renamed.
  */
-export function findCycleStepTask(
+export function findPreparationStepLink(
   {name, dueOn}: Pick<CycleStepTable, 'name' | 'dueOn'>,
   {kind, rows}: StepTaskValues,
   lang: Lang,
   t: Translate,
-): StepTask | null {
+): PreparationStepLink | null {
   const known = findExternalAssessmentKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
   if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityPath, doneOn: null}
   if (known?.work !== 'self-assessment') return null

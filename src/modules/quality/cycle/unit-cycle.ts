@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {readinessRuleParameters} from '../readiness/params.ts'
-import {readCycleDates} from './cycle.store.ts'
+import {readAssessmentCycleDates} from './cycle.store.ts'
 import {type AssessmentCycle, calculateAssessmentCycle} from './cycle.ts'
 
 export async function loadAssessmentCycle(
@@ -11,7 +11,7 @@ export async function loadAssessmentCycle(
   unitId: string,
 ): Promise<AssessmentCycle> {
   const [{lastCompletedOn, establishedOn}, law] = await Promise.all([
-    readCycleDates(deps.db, unitId),
+    readAssessmentCycleDates(deps.db, unitId),
     loadRuleDeadlines(deps, deps.db, {}, {years: readinessRuleParameters.externalYears}),
   ])
   return calculateAssessmentCycle(lastCompletedOn, establishedOn, law.number('years', deps.clock.today()))

@@ -2,11 +2,11 @@ import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {requireOwnAuditUnit} from '#modules/audit'
-import {attachedFlash} from '#services/files'
+import {buildUploadSuccessMessage} from '#services/files'
 import {type Ctx, field, formGroup, type Routes, withdrawalForm} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {qualityPath} from '../quality-tabs.ts'
-import {collectedEdition, collectorsByStandard} from '../readiness/collectors.ts'
+import {collectorsByStandard, readinessBaseEdition} from '../readiness/collectors.ts'
 import {requiredEvidenceText} from '../readiness/readiness.page.ts'
 import {requireStandardsEdition, standardPath} from '../standard/standard.ts'
 import {addEvidence, evidenceFields, evidenceWithdrawal} from './evidence.actions.ts'
@@ -37,10 +37,10 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       verb: t('readiness.addEvidence'),
     }),
     check: ({fromDay, toDay}) =>
-      fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : [],
+      fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'audit.problem.endsBeforeItBegins')] : [],
     run: (tx, {unitId, standard}, {files, ...input}) =>
-      addEvidence(tx, {unitId, edition: collectedEdition, standard}, input, files),
-    flash: (attached) => attachedFlash('readiness.said.added', attached),
+      addEvidence(tx, {unitId, edition: readinessBaseEdition, standard}, input, files),
+    flash: (attached) => buildUploadSuccessMessage('readiness.said.added', attached),
     created: true,
   })
   form('withdrawal', {
@@ -65,7 +65,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
  * Other editions find the evidence by mapping their codes to that edition.
  */
 async function loadStandard(ctx: Ctx, deps: Deps) {
-  const standard = requireStandardsEdition(collectedEdition).standards.find(({code}) => code === ctx.params.code)
+  const standard = requireStandardsEdition(readinessBaseEdition).standards.find(({code}) => code === ctx.params.code)
   const {ability} = ctx.state.caller
   const unit = await requireOwnAuditUnit(deps.db, ability, 'read', evidenceSubject)
   if (!standard) throw notFound()

@@ -10,7 +10,12 @@ import {
   listAssessmentImprovements,
   listImprovementFollowUps,
 } from './improvement.store.ts'
-import {findLastPlanDate, isImprovementActive, isImprovementPlanned, isLinkingFollowUp} from './improvement.ts'
+import {
+  findLastPlanDate,
+  isDuplicateOrCarryOverFollowUp,
+  isImprovementActive,
+  isImprovementPlanned,
+} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 export const improvementPlanFields = {
@@ -156,7 +161,7 @@ export const followUpWithdrawal = improvementFollowUps.withdrawal({
   parent: (tx, id, version) => improvements.lockForUpdate(tx, id, 'improve', version),
   version: 'parent',
   async apply(tx, step, {reason}: ReasonOnlyInput, {parent: row}) {
-    if (row.sameAsId && isLinkingFollowUp(step)) return unlink(tx, row, step, reason)
+    if (row.sameAsId && isDuplicateOrCarryOverFollowUp(step)) return unlink(tx, row, step, reason)
     if (row.state === 'carried') throw conflict('improvement.problem.over')
     if (step.kind === 'closed' || step.kind === 'not-done') {
       tx.require('verify', 'ImprovementAction', row)

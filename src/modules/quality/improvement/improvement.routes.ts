@@ -1,8 +1,8 @@
 import {type Action, can, canSome, type Deps} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
-import {requireAuditors} from '#modules/audit'
+import {createHasAuditorsCheck} from '#modules/audit'
 import {type listFileViews, listFileViewsByRecord} from '#services/files'
-import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
+import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -25,7 +25,7 @@ import {assessmentById, visibleAssessments} from '../assessment/assessment.store
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {colleagueOptions, isSelfVerificationBarred} from '../colleagues.ts'
+import {isSelfVerificationBarred, loadAuditUnitStaffOptions} from '../colleagues.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {
   duplicateImprovementFields,
@@ -50,9 +50,9 @@ import {
 import {
   improvementPath,
   improvementsPath,
+  isDuplicateOrCarryOverFollowUp,
   isImprovementActive,
   isImprovementOverdue,
-  isLinkingFollowUp,
 } from './improvement.ts'
 import {improvementBadge, improvementRows} from './improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
@@ -120,7 +120,7 @@ function improvementPage(
     isImprovementActive(row) && can(ability, action, 'ImprovementAction', row)
   const mayWithdraw = (entry: ImprovementFollowUpTable) =>
     row.state === 'carried'
-      ? row.sameAsId !== null && isLinkingFollowUp(entry) && can(ability, 'plan', 'ImprovementAction', row)
+      ? row.sameAsId !== null && isDuplicateOrCarryOverFollowUp(entry) && can(ability, 'plan', 'ImprovementAction', row)
       : can(ability, 'improve', 'ImprovementAction', row)
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return {
@@ -169,7 +169,7 @@ function improvementPage(
       mistake: mayWithdraw(each) ? `${path}/follow-ups/${each.id}/mistake` : null,
     })),
     files,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -195,12 +195,12 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, improvements, 'plan'),
     requireOpen(row, ctx) {
       assertActive(row)
-      return requireAuditors(deps)(row, ctx)
+      return createHasAuditorsCheck(deps)(row, ctx)
     },
     fields: improvementPlanFields,
     adapt: async ({assessmentId}) =>
       (await assessmentById(deps.db, assessmentId))?.improvementPlanOn ? {plannedOn: null} : {},
-    widgets: async ({unitId}) => ({ownerId: {options: await colleagueOptions(deps.db, unitId)}}),
+    widgets: async ({unitId}) => ({ownerId: {options: await loadAuditUnitStaffOptions(deps.db, unitId)}}),
     merges: true,
     values: (row) => row,
     version: (row) => row.version,

@@ -1,5 +1,5 @@
 import {type Ability, cachedQuery, entity, type Reader, withEvents} from '#core'
-import {presentAuditorIds} from '#modules/audit'
+import {selectUnretiredAuditorIds} from '#modules/audit'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import type {Day} from '#thai'
 import {improvementPath, improvementSubject} from './improvement.ts'
@@ -89,13 +89,13 @@ const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: re
       eb.or([
         eb('ownerId', 'is', null),
         eb('dueOn', 'is', null),
-        eb('ownerId', 'not in', presentAuditorIds(db, today)),
+        eb('ownerId', 'not in', selectUnretiredAuditorIds(db, today)),
       ]),
     ),
 )
 
 /** Lists these audit units' improvement actions that have no due date, no owner, or an owner who has left. */
-export const listUnplannedActions = async (db: Reader, unitIds: readonly string[], today: Day) =>
+export const listUnplannedImprovements = async (db: Reader, unitIds: readonly string[], today: Day) =>
   unitIds.length === 0 ? [] : unplannedActions(db, {unitIds, today})
 
 /**
@@ -134,7 +134,7 @@ export const readDuplicateImprovements = (db: Reader, id: string) =>
   db.selectFrom('improvementAction').selectAll().where('sameAsId', '=', id).orderBy('id').execute()
 
 /** Lists an audit unit's improvement actions that are marked as duplicates of another improvement action. */
-export const readLinkedImprovements = (db: Reader, unitId: string) =>
+export const listUnitDuplicateImprovements = (db: Reader, unitId: string) =>
   db
     .selectFrom('improvementAction')
     .select(['id', 'assessmentId', 'sameAsId'])

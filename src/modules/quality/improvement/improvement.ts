@@ -33,5 +33,5 @@ export const findLastPlanDate = (rows: readonly ImprovementActionTable[]): Day |
  * Whether a follow-up entry marks its improvement action as a duplicate, or as carried into a later plan. In both
  * cases, progress is then tracked on another improvement action.
  */
-export const isLinkingFollowUp = ({kind}: Pick<ImprovementFollowUpTable, 'kind'>): boolean =>
+export const isDuplicateOrCarryOverFollowUp = ({kind}: Pick<ImprovementFollowUpTable, 'kind'>): boolean =>
   kind === 'same' || kind === 'carried'

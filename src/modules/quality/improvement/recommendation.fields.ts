@@ -1,6 +1,6 @@
 // The list of recommendations in the forms that conclude an assessment.
 import {type Ctx, type FormModel, field, type Input, rowField} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {ImprovementActionTable} from './tables.ts'
 
 const parts = ['recommendation', 'gap', 'practice'] as const
@@ -24,7 +24,7 @@ export type RecommendationRow = Input<ReturnType<typeof rowFields>> & {key: stri
  * Builds the form field for a list of recommendations: one row for each existing entry, keyed by ID, plus blank rows
  * for new entries. A recommendation whose row is missing from the submitted form is not changed.
  */
-export function recommendationRows(actions: readonly ImprovementActionTable[], ctx?: Ctx) {
+export function buildRecommendationRowsField(actions: readonly ImprovementActionTable[], ctx?: Ctx) {
   const isPresent = (id: string) =>
     ctx?.method !== 'POST' || ctx.state.body[rowField('recommendation', id)] !== undefined
   const keys = [...actions.filter(({id, isListed}) => isListed && isPresent(id)).map(({id}) => id), ...emptyRowKeys]
@@ -38,7 +38,7 @@ export const recommendationValues = (actions: readonly ImprovementActionTable[])
 export const validateRecommendations = (rows: readonly RecommendationRow[] = []) =>
   rows
     .filter(({recommendation, gap, practice}) => recommendation === null && (gap || practice))
-    .map(({key}) => problemAt(rowField('recommendation', key), 'form.required'))
+    .map(({key}) => buildFieldError(rowField('recommendation', key), 'form.required'))
 
 /** Splits a form's fields into the main ones and groups of recommendations. Empty groups after the first are folded. */
 export function groupRecommendationFields({list: fields}: FormModel) {

@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
-import {conductRecordLinks, findingAgeBand, findingAgeBands} from '#modules/audit'
+import {findingAgeBand, findingAgeBands, qualityEvidenceLinkBuilders} from '#modules/audit'
 import {type Day, daysBetween} from '#thai'
 import type {PageReader} from '#web'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
-import {linkCollectedRecords} from '../readiness/collected-records.page.ts'
-import type {CollectorInput, CollectorResult} from '../readiness/collector.ts'
+import {buildConformanceRecordLinks} from '../readiness/collected-records.page.ts'
+import type {ConformanceCheckInput, ConformanceCheckResult} from '../readiness/collector.ts'
 import {
   type MonitoringMeasure,
   measureNames,
@@ -15,7 +15,7 @@ import {
 } from './monitoring.ts'
 import type {Quarter} from './quarter.ts'
 
-export type MonitoredQuarter = {quarter: Quarter; grounds: CollectorInput}
+export type MonitoredQuarter = {quarter: Quarter; grounds: ConformanceCheckInput}
 
 /** Builds the page `/audit/quality/monitoring`, with the earliest quarter first. */
 export function monitoringPage(read: readonly MonitoredQuarter[], {ability, t, today}: PageReader) {
@@ -82,7 +82,7 @@ function buildChartColumns(
 }
 
 /** Open findings by age. Widths are relative to the longest bar. */
-function ageBars({conduct: {open}}: CollectorInput, today: Day, t: Translate) {
+function ageBars({conduct: {open}}: ConformanceCheckInput, today: Day, t: Translate) {
   const aged = Map.groupBy(open, ({issuedOn}) => findingAgeBand(daysBetween(issuedOn ?? today, today)))
   const counts = findingAgeBands.map((age) => ({age, count: aged.get(age)?.length ?? 0}))
   const maxValue = Math.max(1, ...counts.map(({count}) => count))
@@ -119,14 +119,14 @@ export function quarterPage({quarter, grounds}: MonitoredQuarter, others: readon
     training: {
       value: minutes === 0 ? t('monitoring.none') : t('monitoring.hours', {hours: formatHours(minutes)}),
       people: trained.map((each) => ({
-        ...conductRecordLinks.auditor(each, t),
+        ...qualityEvidenceLinkBuilders.auditor(each, t),
         note: t('monitoring.hours', {hours: formatHours(each.minutes)}),
       })),
     },
   }
 }
 
-function measurePage(measure: MonitoringMeasure, grounds: CollectorInput, t: Translate) {
+function measurePage(measure: MonitoringMeasure, grounds: ConformanceCheckInput, t: Translate) {
   const sight = monitoringMeasures[measure](grounds)
   const {shows, against} = sight
   const of = shows.length + against.length
@@ -136,17 +136,21 @@ function measurePage(measure: MonitoringMeasure, grounds: CollectorInput, t: Tra
     title: t(`monitoring.chart.${measure}`),
     value: of === 0 ? t('monitoring.none') : t('monitoring.of', {count: shows.length, of}),
     groups: [
-      {name: t(`monitoring.rest.${measure}`), tone: 'attention', ...linkCollectedRecords(sight, against, t, noteOf)},
-      {name: t(`monitoring.done.${measure}`), tone: 'good', ...linkCollectedRecords(sight, shows, t, noteOf)},
+      {
+        name: t(`monitoring.rest.${measure}`),
+        tone: 'attention',
+        ...buildConformanceRecordLinks(sight, against, t, noteOf),
+      },
+      {name: t(`monitoring.done.${measure}`), tone: 'good', ...buildConformanceRecordLinks(sight, shows, t, noteOf)},
     ].filter(({items}) => items.length > 0),
   }
 }
 
 /** How long each finding has been open, or took to be closed. */
 const describeFindingAge =
-  ({conduct: {day}}: CollectorInput, t: Translate) =>
-  (row: CollectorResult['shows'][number]): string | null => {
-    const {issuedOn, endedOn} = row as CollectorInput['conduct']['open'][number]
+  ({conduct: {day}}: ConformanceCheckInput, t: Translate) =>
+  (row: ConformanceCheckResult['shows'][number]): string | null => {
+    const {issuedOn, endedOn} = row as ConformanceCheckInput['conduct']['open'][number]
     if (issuedOn === null) return null
     return t(endedOn === null ? 'monitoring.openFor' : 'monitoring.took', {days: daysBetween(issuedOn, endedOn ?? day)})
   }

@@ -1,6 +1,6 @@
 // Ongoing monitoring: quality indicators calculated from the audit unit's work in each quarter.
 import {fiscalYearOf} from '#thai'
-import {type CollectorInput, type ConformanceCollector, classifyConformance} from '../readiness/collector.ts'
+import {type ConformanceCheckInput, type ConformanceCollector, classifyConformance} from '../readiness/collector.ts'
 import {conformanceCollectors} from '../readiness/collectors.ts'
 import {type Quarter, quarterId} from './quarter.ts'
 
@@ -30,7 +30,7 @@ export const measureNames = Object.keys(monitoringMeasures) as MonitoringMeasure
 
 /** Minutes of training of each auditor within the quarter. */
 export const trainingMinutesByAuditor = (
-  {conduct: {auditors, auditorRecords}}: CollectorInput,
+  {conduct: {auditors, auditorRecords}}: ConformanceCheckInput,
   {from, to}: Pick<Quarter, 'from' | 'to'>,
 ): {id: string; name: string; minutes: number}[] => {
   const trainings = auditorRecords.trainings.filter(({heldOn}) => from <= heldOn && heldOn <= to)

@@ -34,7 +34,7 @@ export function quartersUntil(day: Day, count: number): Quarter[] {
 }
 
 /** The last days of the quarters that ended before a day, earliest first. */
-export const quarterEnds = (day: Day, count: number): Day[] =>
+export const listPreviousQuarterEndDates = (day: Day, count: number): Day[] =>
   quartersUntil(day, count + 1)
     .slice(0, -1)
     .map(({to}) => to)

@@ -1,6 +1,6 @@
 // The occurrences of the duty to have an external assessment every five years.
 import type {Facts, Occurrence} from '#core/rules'
-import {intervalOccurrences, numberedOccurrence} from '#modules/compliance'
+import {buildNumberedOccurrenceLabel, listDutyIntervals} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
 type ExternalHistory = {
@@ -21,7 +21,7 @@ type ExternalHistory = {
  * Lists the five-year cycles. Each is keyed by its start date, so that entering an earlier assessment changes no key.
  * If two recorded assessments are too far apart, the cycle counts as late even if it ended before `recordsBeginOn`.
  */
-export function externalCycles(history: ExternalHistory): Occurrence[] {
+export function listExternalAssessmentCycles(history: ExternalHistory): Occurrence[] {
   const {establishedOn, assessedOn, inForceFrom, recordsBeginOn, deadlineAfter} = history
   const dates = [...new Set([...(establishedOn ? [establishedOn] : []), ...assessedOn])].sort()
   const first = assessedOn.findLast((day) => day < inForceFrom) ?? dates[0]
@@ -38,10 +38,10 @@ export function externalCycles(history: ExternalHistory): Occurrence[] {
     startsOn = doneOn
   }
   const laterActs = acts.filter((day) => day > startsOn).map((day) => ({day}))
-  const since = intervalOccurrences({...history, startsOn, acts: laterActs, endedOn: null})
+  const since = listDutyIntervals({...history, startsOn, acts: laterActs, endedOn: null})
   return [...beforeRecords, ...since.map(({facts}) => facts)].map((facts, index) => ({
     key: String(facts.countsFrom),
-    name: numberedOccurrence(index + 1).name,
+    name: buildNumberedOccurrenceLabel(index + 1).name,
     facts,
   }))
 }

@@ -1,13 +1,13 @@
 import {canSome, type RecordKind} from '#core'
-import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
-import {auditUnitNames} from '#modules/audit'
+import {loadAuditUnitNames} from '#modules/audit'
 import {lawNumbers, loadRecordStartDates} from '#modules/compliance'
 import type {Day} from '#thai'
 import {assessmentsPath, selfAssessmentKind} from '../assessment/assessment.ts'
-import {externalCycleForm} from '../resolving-forms.ts'
-import {externalCycles} from './external-cycles.ts'
-import {listAssessmentsCompletedBy, unitsWithProgramme, visibleProgrammeIds} from './quality-programme.store.ts'
+import {findFormToFixAssessmentCycleBreach} from '../resolving-forms.ts'
+import {listExternalAssessmentCycles} from './external-cycles.ts'
+import {listAssessmentsCompletedBy, listQualityProgrammeUnits, visibleProgrammeIds} from './quality-programme.store.ts'
 
 /** The forms of external assessment that count: a full one, or a self-assessment validated by somebody independent. */
 const countedTypes = ['full', 'validated-self-assessment'] as const
@@ -42,9 +42,9 @@ const qualityProgramme: Subject = {
         en: 'day results of an assessment were last reported to the governor',
       },
     },
-    ...occurrenceFacts,
+    ...recurringDutyDateFields,
     countsFrom: {
-      ...occurrenceFacts.countsFrom,
+      ...recurringDutyDateFields.countsFrom,
       label: {
         th: 'วันที่ประเมินจากภายนอกครั้งก่อนหรือวันที่จัดตั้งหน่วยตรวจสอบภายใน',
         en: 'day of the previous external assessment or of the unit’s establishment',
@@ -85,7 +85,7 @@ export const programmeRuleSubject: RuleSubject = {
   async facts(deps, which, on = null) {
     const {db, clock} = deps
     const today = on ?? clock.today()
-    const all = await unitsWithProgramme(db)
+    const all = await listQualityProgrammeUnits(db)
     const units =
       'ids' in which
         ? all.filter(({id}) => which.ids.includes(id))
@@ -94,7 +94,7 @@ export const programmeRuleSubject: RuleSubject = {
     const law = await lawNumbers(deps, cycleRule)
     const {named} = await loadRecordStartDates(deps, qualityProgramme.name, on)
     const cyclesOf = (id: string, establishedOn: Day | null) =>
-      externalCycles({
+      listExternalAssessmentCycles({
         establishedOn,
         assessedOn: (done.get(id) ?? []).flatMap(({kind, completedOn}) =>
           kind === selfAssessmentKind ? [] : (completedOn ?? []),
@@ -112,10 +112,11 @@ export const programmeRuleSubject: RuleSubject = {
       occurrences: {[cycleRule]: cyclesOf(id, openedOn)},
     }))
   },
-  mend: (_id, _fact, context) => (context.ruleId === cycleRule ? externalCycleForm(context) : assessmentsPath),
+  mend: (_id, _fact, context) =>
+    context.ruleId === cycleRule ? findFormToFixAssessmentCycleBreach(context) : assessmentsPath,
   touchedBy: {
     hears: ['QualityAssessment', 'Unit'],
-    ids: async (db) => (await unitsWithProgramme(db)).map(({id}) => id),
+    ids: async (db) => (await listQualityProgrammeUnits(db)).map(({id}) => id),
   },
 }
 
@@ -124,6 +125,6 @@ export const programmeRecord: Record<string, RecordKind> = {
     label: 'assessor.record.programme',
     readable: (db, ability) => (canSome(ability, 'read', programmeSubject) ? visibleProgrammeIds(db, ability) : null),
     href: () => assessmentsPath,
-    names: auditUnitNames,
+    names: loadAuditUnitNames,
   },
 }

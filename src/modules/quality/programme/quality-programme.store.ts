@@ -3,7 +3,7 @@ import {type Ability, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 
 /** Audit units that are open, ordered by id. */
-export const unitsWithProgramme = (db: Reader) =>
+export const listQualityProgrammeUnits = (db: Reader) =>
   db
     .selectFrom('unit')
     .select(['id', 'name', 'openedOn'])

@@ -1,9 +1,9 @@
 // Builds links to the records that were checked automatically for conformance to an audit standard.
 
 import type {Translate} from '#core'
-import {conductRecordLinks} from '#modules/audit'
+import {qualityEvidenceLinkBuilders} from '#modules/audit'
 import {assessmentPath} from '../assessment/assessment.ts'
-import type {CollectorResult, ConformanceRecords} from './collector.ts'
+import type {ConformanceCheckResult, ConformanceRecords} from './collector.ts'
 
 /**
  * The maximum number of records that are linked. Further records are only counted, and can be found on their own list
@@ -12,18 +12,18 @@ import type {CollectorResult, ConformanceRecords} from './collector.ts'
 const maxShown = 12
 
 const links = {
-  ...conductRecordLinks,
+  ...qualityEvidenceLinkBuilders,
   assessment: ({id, fiscalYear}: ConformanceRecords['assessment'], t: Translate) => ({
     label: t('readiness.assessment', {year: fiscalYear}),
     href: assessmentPath(id),
   }),
 }
 
-type Row = CollectorResult['shows'][number]
+type Row = ConformanceCheckResult['shows'][number]
 
 /** Builds links to the records of a collector's result. `noteOf` returns a remark to show beside a record. */
-export function linkCollectedRecords(
-  {kind}: CollectorResult,
+export function buildConformanceRecordLinks(
+  {kind}: ConformanceCheckResult,
   rows: readonly Row[],
   t: Translate,
   noteOf: (row: Row) => string | null = none,

@@ -1,11 +1,11 @@
 // A collector examines live records, and sorts them into those that conform to a standard and those that do not.
-import type {AuditUnitConduct, ConductRecords} from '#modules/audit'
+import type {AuditUnitWorkSummary, QualityEvidenceRecords} from '#modules/audit'
 import type {Deadlines} from '#modules/compliance'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {deadlineRules, ReadinessRuleParameter} from './params.ts'
 
 /** The record types that can show conformance to a standard. */
-export type ConformanceRecords = ConductRecords & {
+export type ConformanceRecords = QualityEvidenceRecords & {
   assessment: Pick<QualityAssessmentTable, 'id' | 'kind' | 'fiscalYear'>
 }
 
@@ -13,8 +13,8 @@ export type ConformanceRecords = ConductRecords & {
  * The data from which all automatic conformance checks are calculated, as of the date `conduct.day`. `numbers` holds
  * legal parameters such as required training hours; a parameter is null if no rule defines it.
  */
-export type CollectorInput = {
-  conduct: AuditUnitConduct
+export type ConformanceCheckInput = {
+  conduct: AuditUnitWorkSummary
   assessments: readonly QualityAssessmentTable[]
   numbers: Readonly<Record<ReadinessRuleParameter, number | null>>
   dueOn: Deadlines<keyof typeof deadlineRules>['dueOn']
@@ -24,14 +24,14 @@ export type CollectorInput = {
  * A collector's result: the records that conform (`shows`) and those that do not (`against`). Both lists are empty when
  * there is nothing to judge yet. `missing` means that a required record does not exist.
  */
-export type CollectorResult<K extends keyof ConformanceRecords = keyof ConformanceRecords> = {
+export type ConformanceCheckResult<K extends keyof ConformanceRecords = keyof ConformanceRecords> = {
   kind: K
   shows: readonly ConformanceRecords[K][]
   against: readonly ConformanceRecords[K][]
   missing: boolean
 }
 
-export type ConformanceCollector = (grounds: CollectorInput) => CollectorResult
+export type ConformanceCollector = (grounds: ConformanceCheckInput) => ConformanceCheckResult
 
 /**
  * Splits records into those that conform to a standard and those that do not. The predicate `holds` returns null to
@@ -41,14 +41,14 @@ export function classifyConformance<K extends keyof ConformanceRecords, R extend
   kind: K,
   rows: readonly R[],
   holds: (row: R) => boolean | null,
-): CollectorResult {
+): ConformanceCheckResult {
   const shows: R[] = []
   const against: R[] = []
   for (const row of rows) {
     const side = holds(row)
     if (side !== null) (side ? shows : against).push(row)
   }
-  return {kind, shows, against, missing: false} as CollectorResult
+  return {kind, shows, against, missing: false} as ConformanceCheckResult
 }
 
 /** Like `classifyConformance`, for records that must exist: the result is `missing` when there are none. */
@@ -56,4 +56,4 @@ export const classifyRequiredRecords = <K extends keyof ConformanceRecords, R ex
   kind: K,
   rows: readonly R[],
   holds: (row: R) => boolean | null,
-): CollectorResult => ({...classifyConformance(kind, rows, holds), missing: rows.length === 0})
+): ConformanceCheckResult => ({...classifyConformance(kind, rows, holds), missing: rows.length === 0})

@@ -1,30 +1,30 @@
 // Maps each standard to the collectors that check conformance from the records. For a standard without a collector, a
 // person has to add evidence.
 
-import type {AuditUnitConduct} from '#modules/audit'
+import type {AuditUnitWorkSummary} from '#modules/audit'
 import {addMonths, addYears, type Day} from '#thai'
 import {selfAssessmentKind} from '../assessment/assessment.ts'
 import {
-  type CollectorInput,
-  type CollectorResult,
+  type ConformanceCheckInput,
+  type ConformanceCheckResult,
   type ConformanceCollector,
   classifyConformance,
   classifyRequiredRecords,
 } from './collector.ts'
 import {findingCollectors} from './finding-collectors.ts'
-import {planCollectors, unitCollectors} from './unit-collectors.ts'
+import {auditPlanConformanceChecks, auditUnitConformanceChecks} from './unit-collectors.ts'
 
-type StartedEngagement = AuditUnitConduct['begun'][number]
-type ReportedEngagement = AuditUnitConduct['reported'][number]
+type StartedEngagement = AuditUnitWorkSummary['begun'][number]
+type ReportedEngagement = AuditUnitWorkSummary['reported'][number]
 
 const checkStartedEngagements =
   (holds: (row: StartedEngagement) => boolean | null): ConformanceCollector =>
-  ({conduct}): CollectorResult =>
+  ({conduct}): ConformanceCheckResult =>
     classifyConformance('engagement', conduct.begun, holds)
 
 const checkReportedEngagements =
-  (holds: (row: ReportedEngagement, grounds: CollectorInput) => boolean | null): ConformanceCollector =>
-  (grounds): CollectorResult =>
+  (holds: (row: ReportedEngagement, grounds: ConformanceCheckInput) => boolean | null): ConformanceCollector =>
+  (grounds): ConformanceCheckResult =>
     classifyConformance('engagement', grounds.conduct.reported, (row) => holds(row, grounds))
 
 /** Whether the date `one` is set, and is not later than `other`. */
@@ -73,26 +73,26 @@ const engagementCollectors = {
 } as const satisfies Record<string, ConformanceCollector>
 
 /** The last self-assessment, or the last external one, that was completed by the day. */
-function findLastAssessment({assessments, conduct: {day}}: CollectorInput, self: boolean) {
+function findLastAssessment({assessments, conduct: {day}}: ConformanceCheckInput, self: boolean) {
   const done = assessments.filter(
     ({kind, completedOn}) => (kind === selfAssessmentKind) === self && (completedOn ?? '9') <= day,
   )
   return done.toSorted((one, other) => ((one.completedOn ?? '') < (other.completedOn ?? '') ? -1 : 1)).slice(-1)
 }
 
-const isWithinMonths = (grounds: CollectorInput, on: Day | null, months: number | null): boolean | null =>
+const isWithinMonths = (grounds: ConformanceCheckInput, on: Day | null, months: number | null): boolean | null =>
   months === null ? null : (on ?? '9') <= grounds.conduct.day && grounds.conduct.day <= addMonths(on ?? '', months)
 
 const assessmentCollectors = {
-  selfAssessed: (grounds): CollectorResult =>
+  selfAssessed: (grounds): ConformanceCheckResult =>
     classifyRequiredRecords('assessment', findLastAssessment(grounds, true), ({completedOn}) =>
       isWithinMonths(grounds, completedOn, grounds.numbers.selfAssessmentMonths),
     ),
-  assessmentReported: (grounds): CollectorResult =>
+  assessmentReported: (grounds): ConformanceCheckResult =>
     classifyRequiredRecords('assessment', findLastAssessment(grounds, true), ({reportedOn}) =>
       isWithinMonths(grounds, reportedOn, grounds.numbers.reportedMonths),
     ),
-  externallyAssessed: (grounds): CollectorResult =>
+  externallyAssessed: (grounds): ConformanceCheckResult =>
     classifyRequiredRecords('assessment', findLastAssessment(grounds, false), ({completedOn}) =>
       grounds.numbers.externalYears === null
         ? null
@@ -102,8 +102,8 @@ const assessmentCollectors = {
 
 /** All conformance collectors by name. Their labels are the messages `readiness.collector.<name>`. */
 export const conformanceCollectors = {
-  ...unitCollectors,
-  ...planCollectors,
+  ...auditUnitConformanceChecks,
+  ...auditPlanConformanceChecks,
   ...engagementCollectors,
   ...findingCollectors,
   ...assessmentCollectors,
@@ -115,7 +115,7 @@ export type CollectorName = keyof typeof conformanceCollectors
  * The edition of the audit standards for which the automatic conformance checks are defined. Standards of other
  * editions are first mapped to their equivalents in this edition.
  */
-export const collectedEdition = 'global-2024'
+export const readinessBaseEdition = 'global-2024'
 
 export const collectorsByStandard: Readonly<Record<string, readonly CollectorName[]>> = {
   '1.1': ['seriousAtOnce', 'disagreementReported'],

@@ -1,12 +1,17 @@
 // Collectors that check findings and their follow-up for conformance to the standards.
-import type {AuditUnitConduct} from '#modules/audit'
-import {type CollectorInput, type CollectorResult, type ConformanceCollector, classifyConformance} from './collector.ts'
+import type {AuditUnitWorkSummary} from '#modules/audit'
+import {
+  type ConformanceCheckInput,
+  type ConformanceCheckResult,
+  type ConformanceCollector,
+  classifyConformance,
+} from './collector.ts'
 
-type Finding = AuditUnitConduct['issued'][number]
+type Finding = AuditUnitWorkSummary['issued'][number]
 
 const checkIssuedFindings =
-  (holds: (row: Finding, grounds: CollectorInput) => boolean | null): ConformanceCollector =>
-  (grounds): CollectorResult =>
+  (holds: (row: Finding, grounds: ConformanceCheckInput) => boolean | null): ConformanceCollector =>
+  (grounds): ConformanceCheckResult =>
     classifyConformance('finding', grounds.conduct.issued, (row) => holds(row, grounds))
 
 export const findingCollectors = {

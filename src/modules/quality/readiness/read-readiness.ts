@@ -1,12 +1,12 @@
 // Reads everything that readiness is worked out from. The number of queries does not depend on the number of days.
 
 import {cached, type Deps} from '#core'
-import {buildAuditUnitConduct, loadConductRows} from '#modules/audit'
+import {buildAuditUnitWorkSummary, loadAuditUnitWorkRecords} from '#modules/audit'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {addYears, type Day} from '#thai'
 import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {listStandardEvidence} from '../evidence/evidence.store.ts'
-import type {CollectorInput} from './collector.ts'
+import type {ConformanceCheckInput} from './collector.ts'
 import {deadlineRules, type ReadinessRuleParameter, readinessRuleParameters} from './params.ts'
 import {calculateReadiness, type Readiness} from './readiness.ts'
 
@@ -21,21 +21,21 @@ export async function readCollectorInputs(
   deps: Deps,
   unitId: string,
   spans: readonly ReadinessPeriod[],
-): Promise<CollectorInput[]> {
+): Promise<ConformanceCheckInput[]> {
   const {db} = deps
   const first = spans.reduce((least, {from}) => (from < least ? from : least), '9')
   const last = spans.reduce((most, {to}) => (to > most ? to : most), '')
   const [rows, assessments, {dueOn, number}] = await Promise.all([
-    loadConductRows(db, unitId, first, last),
+    loadAuditUnitWorkRecords(db, unitId, first, last),
     listUnitAssessments(db, unitId),
     loadRuleDeadlines(deps, db, deadlineRules, readinessRuleParameters),
   ])
   const names = Object.keys(readinessRuleParameters) as ReadinessRuleParameter[]
   return spans.map(({from, to}) => ({
-    conduct: buildAuditUnitConduct(rows, from, to),
+    conduct: buildAuditUnitWorkSummary(rows, from, to),
     assessments,
     dueOn,
-    numbers: Object.fromEntries(names.map((name) => [name, number(name, to)])) as CollectorInput['numbers'],
+    numbers: Object.fromEntries(names.map((name) => [name, number(name, to)])) as ConformanceCheckInput['numbers'],
   }))
 }
 

@@ -10,7 +10,7 @@ import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {listStandardsEditions, requireStandardsEdition, type Standard, standardPath} from '../standard/standard.ts'
 import {type ReadinessParams, readinessPath, readinessYearChoices} from './params.ts'
 import {
-  mapToCollectedCodes,
+  mapStandardToBaseEditionCodes,
   meanReadinessPercent,
   type Readiness,
   type ScoredCollectorResult,
@@ -123,7 +123,7 @@ function buildPercentBar(percent: number | null, earlier: number | null, t: Tran
 type RowContext = ReadinessPageData & {today: Day; lang: Lang; t: Translate}
 
 function buildStandardRow(standard: Standard, {asked: params, readiness, before, today, lang, t}: RowContext) {
-  const behind = listMappedReadiness(readiness, standard)
+  const behind = listEquivalentStandardsReadiness(readiness, standard)
   const asks = behind.length > 0 && behind.every((each) => each.asks)
   const percent = standardReadinessPercent(readiness, standard)
   const lacking = listUnmetChecks(behind, t)
@@ -139,8 +139,8 @@ function buildStandardRow(standard: Standard, {asked: params, readiness, before,
   }
 }
 
-export const listMappedReadiness = (readiness: Readiness, standard: Standard): StandardReadiness[] =>
-  mapToCollectedCodes(standard).flatMap((code) => readiness.get(code) ?? [])
+export const listEquivalentStandardsReadiness = (readiness: Readiness, standard: Standard): StandardReadiness[] =>
+  mapStandardToBaseEditionCodes(standard).flatMap((code) => readiness.get(code) ?? [])
 
 /** Lists the labels of the checks that are not fully met and of the evidence that is still required. */
 function listUnmetChecks(behind: readonly StandardReadiness[], t: Translate): string[] {
@@ -172,7 +172,7 @@ export function listReadinessToDos(
     known.standards.add(standard)
   }
   for (const standard of standards)
-    for (const {code, seen, asks} of listMappedReadiness(readiness, standard)) {
+    for (const {code, seen, asks} of listEquivalentStandardsReadiness(readiness, standard)) {
       // Links use the standard codes of the edition that the user chose, not those of `readinessBaseEdition`.
       const href = readinessPath(standardPath(standard.code), params, today)
       if (asks)
@@ -220,7 +220,10 @@ export function compareWithSelfAssessment(
     const scored = calculateAssessmentResult(byStandard.get(standard.code) ?? [], by.scale)?.percent ?? null
     const shown = standardReadinessPercent(readiness, standard)
     if (scored === null || shown === null || Math.floor(scored) === Math.floor(shown)) return []
-    const [lacking = t('readiness.evidence.title')] = listUnmetChecks(listMappedReadiness(readiness, standard), t)
+    const [lacking = t('readiness.evidence.title')] = listUnmetChecks(
+      listEquivalentStandardsReadiness(readiness, standard),
+      t,
+    )
     return {
       label: `${standard.code} ${standard[lang]}`,
       href: readinessPath(standardPath(standard.code), params, today),

@@ -8,18 +8,23 @@ import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {scoresOfAssessments} from '../assessment/practice-score.store.ts'
 import {cycleCard, readinessCard} from '../cards.ts'
-import {cyclePanel} from '../cycle/cycle.page.ts'
+import {buildAssessmentTimelinePanel} from '../cycle/cycle.page.ts'
 import {listDueCycleSteps} from '../cycle/cycle.store.ts'
 import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
 import {listStandardEvidence} from '../evidence/evidence.store.ts'
 import {evidenceSubject} from '../evidence/evidence.ts'
-import {quarterEnds} from '../monitoring/quarter.ts'
+import {listPreviousQuarterEndDates} from '../monitoring/quarter.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import {readEditionChoices} from '../standard/edition-choice.store.ts'
 import {listStandardsEditions, standardPath} from '../standard/standard.ts'
 import {parseReadinessQuery} from './params.ts'
 import {readReadiness} from './read-readiness.ts'
-import {compareWithSelfAssessment, listMappedReadiness, listReadinessToDos, readinessPage} from './readiness.page.ts'
+import {
+  compareWithSelfAssessment,
+  listEquivalentStandardsReadiness,
+  listReadinessToDos,
+  readinessPage,
+} from './readiness.page.ts'
 import {standardPage} from './standard-readiness.page.ts'
 
 export function readinessRoutes(router: Routes, deps: Deps): void {
@@ -68,7 +73,7 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     // The first tile is omitted, because overall readiness has its own card.
     otherTiles: page.tiles.slice(1),
     todo: listReadinessToDos(params.edition.standards, {...read, today: reader.today}, reader.t),
-    cycle: cyclePanel({cycle, rows, steps}, reader),
+    cycle: buildAssessmentTimelinePanel({cycle, rows, steps}, reader),
   })
 }
 
@@ -87,9 +92,9 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
   )
   const standard = edition?.standards.find(({code}) => code === ctx.params.code)
   if (!edition || !standard) throw notFound()
-  const days = [...quarterEnds(params.day, quartersShown), params.day]
+  const days = [...listPreviousQuarterEndDates(params.day, quartersShown), params.day]
   const past = [...(await readReadiness(deps, {unitId: unit.id, days, years: params.years}))]
-  const behind = listMappedReadiness(past.at(-1)?.[1] ?? new Map(), standard).map(({code}) => code)
+  const behind = listEquivalentStandardsReadiness(past.at(-1)?.[1] ?? new Map(), standard).map(({code}) => code)
   const evidence = (await listStandardEvidence(deps.db, unit.id)).filter((row) => behind.includes(row.standard))
   const files = await listFileViewsByRecord(deps, evidenceSubject, pluckIds(evidence), reader.t)
   const read = {asked: params, edition, standard, past, unitId: unit.id, evidence, files}

@@ -4,10 +4,10 @@ import {sumCounts} from '#lib'
 import {isEvidenceValidOn} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {requireStandardsEdition, type Standard, type StandardsEdition} from '../standard/standard.ts'
-import type {CollectorInput, CollectorResult} from './collector.ts'
-import {type CollectorName, collectedEdition, collectorsByStandard, conformanceCollectors} from './collectors.ts'
+import type {ConformanceCheckInput, ConformanceCheckResult} from './collector.ts'
+import {type CollectorName, collectorsByStandard, conformanceCollectors, readinessBaseEdition} from './collectors.ts'
 
-export type ScoredCollectorResult = {collector: CollectorName; sight: CollectorResult; percent: number | null}
+export type ScoredCollectorResult = {collector: CollectorName; sight: ConformanceCheckResult; percent: number | null}
 
 /**
  * The readiness for one standard. `percent` is the share of conforming records, averaged over the collectors; it is
@@ -23,7 +23,7 @@ export type StandardReadiness = {
 
 export type Readiness = ReadonlyMap<string, StandardReadiness>
 
-const conformingPercent = ({shows, against, missing}: CollectorResult): number | null => {
+const conformingPercent = ({shows, against, missing}: ConformanceCheckResult): number | null => {
   const all = shows.length + against.length
   return all === 0 ? (missing ? 0 : null) : (shows.length * 100) / all
 }
@@ -38,7 +38,10 @@ function meanOf(percents: readonly (number | null)[]): number | null {
  * Calculates the audit unit's readiness for each standard of `readinessBaseEdition`. Each conformance check runs once,
  * even if several standards use it.
  */
-export function calculateReadiness(grounds: CollectorInput, evidence: readonly StandardEvidenceTable[]): Readiness {
+export function calculateReadiness(
+  grounds: ConformanceCheckInput,
+  evidence: readonly StandardEvidenceTable[],
+): Readiness {
   const resultCache = new Map<CollectorName, ScoredCollectorResult>()
   const runCollector = (collector: CollectorName): ScoredCollectorResult => {
     const known = resultCache.get(collector)
@@ -53,7 +56,7 @@ export function calculateReadiness(grounds: CollectorInput, evidence: readonly S
     ({standard}) => standard,
   )
   return new Map(
-    requireStandardsEdition(collectedEdition).standards.map(({code}) => {
+    requireStandardsEdition(readinessBaseEdition).standards.map(({code}) => {
       const seen = (collectorsByStandard[code] ?? []).map(runCollector)
       const added = byStandard.get(code) ?? []
       const byPersons = meanOf(added.map(({conforms}) => (conforms === 1 ? 100 : 0)))
@@ -68,11 +71,11 @@ export function calculateReadiness(grounds: CollectorInput, evidence: readonly S
  * Maps a standard of any edition to the codes of the equivalent standards in `readinessBaseEdition`, the edition for
  * which readiness is calculated.
  */
-export const mapToCollectedCodes = ({edition, code, crosswalk}: Standard): readonly string[] =>
-  edition === collectedEdition ? [code] : crosswalk
+export const mapStandardToBaseEditionCodes = ({edition, code, crosswalk}: Standard): readonly string[] =>
+  edition === readinessBaseEdition ? [code] : crosswalk
 
 export const standardReadinessPercent = (readiness: Readiness, standard: Standard): number | null =>
-  meanOf(mapToCollectedCodes(standard).map((code) => readiness.get(code)?.percent ?? null))
+  meanOf(mapStandardToBaseEditionCodes(standard).map((code) => readiness.get(code)?.percent ?? null))
 
 /** Returns the mean readiness percentage of the given standards. */
 export const meanReadinessPercent = (readiness: Readiness, standards: StandardsEdition['standards']): number | null =>

@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import type {PageReader} from '#web'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {type Standard, standardPath} from '../standard/standard.ts'
-import {listMappedReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
+import {listEquivalentStandardsReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
 import {type Readiness, standardReadinessPercent} from './readiness.ts'
 
 /**
@@ -19,10 +19,10 @@ const latestReadiness = (past: ReadonlyMap<Day, Readiness>): Readiness => [...pa
 
 /** The evidence that people added to a standard, as of the latest of these days. */
 export const listAddedEvidence = (standard: Standard, past: ReadonlyMap<Day, Readiness>): StandardEvidenceTable[] =>
-  listMappedReadiness(latestReadiness(past), standard).flatMap(({added}) => added)
+  listEquivalentStandardsReadiness(latestReadiness(past), standard).flatMap(({added}) => added)
 
 export function buildEvidencePanel(standard: Standard, {past, files}: EvidencePanelData, {ability, t}: PageReader) {
-  const behind = listMappedReadiness(latestReadiness(past), standard)
+  const behind = listEquivalentStandardsReadiness(latestReadiness(past), standard)
   const seen = new Map(behind.flatMap((each) => each.seen.map((one) => [one.collector, one])))
   const counted = [...seen.values()].flatMap(({collector, sight, percent}) => {
     if (percent === null) return []

@@ -9,11 +9,11 @@ import {evidenceWithdrawalPath, newEvidencePath} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import {requireStandardsEdition, type Standard, type StandardsEdition, standardPath} from '../standard/standard.ts'
-import {linkCollectedRecords} from './collected-records.page.ts'
+import {buildConformanceRecordLinks} from './collected-records.page.ts'
 import type {ConformanceRecords} from './collector.ts'
-import {collectedEdition} from './collectors.ts'
+import {readinessBaseEdition} from './collectors.ts'
 import {type ReadinessParams, readinessPath} from './params.ts'
-import {listMappedReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
+import {listEquivalentStandardsReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
 import {
   type Readiness,
   type ScoredCollectorResult,
@@ -50,7 +50,9 @@ export function standardPage(read: StandardPageData, reader: PageReader) {
       percent === null
         ? t('readiness.standardNothing', {day: params.day})
         : t('readiness.standardLead', {day: params.day, percent: Math.floor(percent)}),
-    standards: listMappedReadiness(readiness, standard).map((each) => buildStandardSection(each, read, reader)),
+    standards: listEquivalentStandardsReadiness(readiness, standard).map((each) =>
+      buildStandardSection(each, read, reader),
+    ),
     history: past.map(([day, of]) => ({
       label: t('readiness.shortDay', {day}),
       href: null,
@@ -75,7 +77,7 @@ function buildStandardSection(
   read: StandardPageData,
   {ability, lang, t}: PageReader,
 ) {
-  const own = requireStandardsEdition(collectedEdition).standards.find((each) => each.code === code)
+  const own = requireStandardsEdition(readinessBaseEdition).standards.find((each) => each.code === code)
   const mayAdd = can(ability, 'add', 'StandardEvidence', {unitId: read.unitId})
   return {
     code,
@@ -100,8 +102,8 @@ function buildCollectorSection({collector, sight, percent}: ScoredCollectorResul
         ? t('readiness.counted', {count: sight.shows.length, of: all})
         : t(sight.missing ? 'readiness.missing' : 'readiness.nothingYet'),
     place: sight.missing ? creationPaths[sight.kind] : null,
-    against: linkCollectedRecords(sight, sight.against, t),
-    shows: linkCollectedRecords(sight, sight.shows, t),
+    against: buildConformanceRecordLinks(sight, sight.against, t),
+    shows: buildConformanceRecordLinks(sight, sight.shows, t),
   }
 }
 

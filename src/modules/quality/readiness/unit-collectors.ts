@@ -3,7 +3,7 @@ import {pluckIds} from '#lib'
 import {buildAuditorStatuses} from '#modules/audit'
 import {addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
-  type CollectorInput,
+  type ConformanceCheckInput,
   type ConformanceCollector,
   classifyConformance,
   classifyRequiredRecords,
@@ -20,13 +20,13 @@ const latestDateUntil = (days: readonly (Day | null)[], until: Day): Day | null 
   )
 
 /** The charter in force on the day: the last one approved by then. */
-const charterInForce = ({conduct: {charters, day}}: CollectorInput) =>
+const charterInForce = ({conduct: {charters, day}}: ConformanceCheckInput) =>
   charters.filter(({approvedOn}) => approvedOn !== null && approvedOn <= day).slice(-1)
 
-const auditorsOn = ({conduct}: CollectorInput, day: Day) =>
+const auditorsOn = ({conduct}: ConformanceCheckInput, day: Day) =>
   buildAuditorStatuses(pluckIds(conduct.auditors), conduct.auditorRecords, day)
 
-export const unitCollectors = {
+export const auditUnitConformanceChecks = {
   charterApproved: (grounds) => classifyRequiredRecords('charter', charterInForce(grounds), () => true),
   charterPublished: (grounds) =>
     classifyRequiredRecords(
@@ -74,7 +74,7 @@ export const unitCollectors = {
 } as const satisfies Record<string, ConformanceCollector>
 
 /** The plans of the fiscal years in the period. */
-function listApprovedPlans({conduct: {plans, from, day}}: CollectorInput) {
+function listApprovedPlans({conduct: {plans, from, day}}: ConformanceCheckInput) {
   const first = fiscalYearOf(from)
   const last = fiscalYearOf(day)
   return plans.filter(
@@ -82,12 +82,12 @@ function listApprovedPlans({conduct: {plans, from, day}}: CollectorInput) {
   )
 }
 
-const listApprovedPlanItems = (grounds: CollectorInput) => {
+const listApprovedPlanItems = (grounds: ConformanceCheckInput) => {
   const plans = new Set(listApprovedPlans(grounds).map(({id}) => id))
   return grounds.conduct.planItems.filter(({planId}) => plans.has(planId))
 }
 
-export const planCollectors = {
+export const auditPlanConformanceChecks = {
   universeAssessed: ({conduct: {riskAssessments, from, day}}) =>
     classifyRequiredRecords(
       'risk',

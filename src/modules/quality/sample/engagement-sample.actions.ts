@@ -5,7 +5,7 @@ import {invalidateAllAbilities} from '#services/accounts'
 import {field, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
-import {assessmentSubject, isCompleted, isSelfAssessment} from '../assessment/assessment.ts'
+import {assessmentSubject, isAssessmentCompleted, isSelfAssessment} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {
   deleteSampledEngagements,
@@ -34,7 +34,7 @@ export const engagementSampleFields = {
   size: field.integer(1, maxSampleSize),
   seed: field.text(60, {help: 'assessor.sample.seedHelp', optional: true, autocomplete: 'off'}),
   // Shown, and then required by the action, only when the sample is drawn again.
-  reason: field.parsedBy(field.textarea(2000, {help: 'assessor.sample.againHelp', rows: 3}), optionalText(2000)),
+  reason: field.withSchema(field.textarea(2000, {help: 'assessor.sample.againHelp', rows: 3}), optionalText(2000)),
 }
 type SampleParams = VersionedInput<typeof engagementSampleFields>
 
@@ -45,7 +45,7 @@ type SampleParams = VersionedInput<typeof engagementSampleFields>
 async function lockForSampling(tx: Tx, id: string): Promise<QualityAssessmentTable> {
   const row = await assessments.lockForUpdate(tx, id, 'sample', null)
   if (isSelfAssessment(row)) throw conflict('assessor.problem.selfAssessment')
-  if (isCompleted(row)) throw conflict('assessor.problem.completed')
+  if (isAssessmentCompleted(row)) throw conflict('assessor.problem.completed')
   return row
 }
 

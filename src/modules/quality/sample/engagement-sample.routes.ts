@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {type CompletedEngagement, completedEngagements, engagementPath, engagementsById} from '#modules/audit'
 import {addYears, bangkokDay, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, fact, field, formGroup, getPageReader, type PageReader, pageHead, type Routes, show} from '#web'
-import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
+import {assessmentSubject, assessmentsPath, isAssessmentCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
@@ -33,7 +33,7 @@ const stratumText = (strata: EngagementSampleTable['strata'], stratum: string, t
 function samplePage({assessment, sample, rows, engagements}: EngagementSamplePageData, {ability, lang, t}: PageReader) {
   const path = samplePath(assessment.id)
   const may = (action: Action<'QualityAssessment'>) =>
-    !isCompleted(assessment) && can(ability, action, assessmentSubject, assessment)
+    !isAssessmentCompleted(assessment) && can(ability, action, assessmentSubject, assessment)
   const draw = may('sample') ? `${path}/new` : null
   const shown = rows.flatMap((row) => {
     const engagement = engagements.get(row.engagementId)

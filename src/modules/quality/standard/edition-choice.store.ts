@@ -38,6 +38,6 @@ export const readEditionInUse = async (db: Reader, unitId: string, day: Day): Pr
  * Returns the score ranges that map a percentage to a suggested verdict. The audit unit's own ranges take precedence
  * over those in the standards edition's JSON file. The files bundled with Mukda define no ranges.
  */
-export async function readBands(db: Reader, unitId: string, {edition, scale}: StandardsEdition) {
+export async function readVerdictScoreBands(db: Reader, unitId: string, {edition, scale}: StandardsEdition) {
   return parseBands((await readEditionChoice(db, unitId, edition))?.bands ?? '') ?? scale.conclusion.bands
 }

@@ -13,11 +13,11 @@ import {
   type Routes,
   show,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {qualityTabs} from '../quality-tabs.ts'
 import {parseBands} from './bands.ts'
 import {saveEditionChoice} from './edition-choice.actions.ts'
-import {readBands, readEditionChoice, readEditionInUse} from './edition-choice.store.ts'
+import {readEditionChoice, readEditionInUse, readVerdictScoreBands} from './edition-choice.store.ts'
 import {
   findStandardsEdition,
   listStandardsEditions,
@@ -28,7 +28,7 @@ import {
 
 const choicePath = (edition: string) => `/audit/quality/editions/${edition}`
 
-type UnitUse = {isInUse: boolean; usedFrom: string | null; bands: Awaited<ReturnType<typeof readBands>>}
+type UnitUse = {isInUse: boolean; usedFrom: string | null; bands: Awaited<ReturnType<typeof readVerdictScoreBands>>}
 
 /** Builds the page `/audit/quality/standards`. */
 function standardsPage(edition: StandardsEdition, {isInUse, usedFrom, bands}: UnitUse, {ability, lang, t}: PageReader) {
@@ -116,7 +116,7 @@ export function standardRoutes(router: Routes, deps: Deps): void {
       values: ({choice}) => choice,
       version: ({choice}) => choice?.version ?? 0,
       lead: ({name}) => ({name}),
-      check: ({bands}) => (bands && !parseBands(bands) ? [problemAt('bands', 'standard.invalidBands')] : []),
+      check: ({bands}) => (bands && !parseBands(bands) ? [buildFieldError('bands', 'standard.invalidBands')] : []),
       run: (tx, {unitId, edition}, input, {version}) => saveEditionChoice(tx, {unitId, edition, ...input}, version),
       redirect: (_, {edition}) => `${standardsPath}?edition=${edition}`,
     },
@@ -134,7 +134,7 @@ async function showStandards(ctx: Ctx, deps: Deps): Promise<void> {
   const use = {
     isInUse: edition === inUse,
     usedFrom: (await readEditionChoice(deps.db, unitId, edition.edition))?.usedFrom ?? null,
-    bands: await readBands(deps.db, unitId, edition),
+    bands: await readVerdictScoreBands(deps.db, unitId, edition),
   }
   show(ctx, deps, 'quality/standard/index', standardsPage(edition, use, reader))
 }

@@ -5,32 +5,32 @@ import {conflict, forbidden, invalid, invalidField, pluckIds} from '#lib'
 import {discardSalaryIncreaseOrder, isOwnFile, type OrderTable, parseIncreaseTerms} from '#modules/personnel'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
-import {answerChanges} from '../line/line.actions.ts'
+import {diffEligibilityAnswers} from '../line/line.actions.ts'
 import {linesInOrders, listLineEditions, loadLineFigures, salaryLines, updateSalaryLines} from '../line/line.store.ts'
 import {parseLineAnswers, parseLineReasons, type SalaryLineAnswers} from '../line/line.ts'
 import {recordTypedScore} from '../line/typed-score.actions.ts'
-import {orderDrafter} from '../order/draft.actions.ts'
+import {createSalaryOrderDrafter} from '../order/draft.actions.ts'
 import {isSalaryOrderIssued} from '../order/order.ts'
 import {listSalaryOrderEntries, salariesBeingAmended} from '../order/pay.store.ts'
 import {arrearsCutoffDate} from '../order/pay-plan.ts'
 import {loadArrearsCalculator} from '../order/recalculate.ts'
 import {calculatePoolTotals, parsePoolTerms} from '../pool/pool.ts'
 import {ordersOfRound, salaryPools, salaryRoundEntity} from '../round/round.store.ts'
-import {amendmentsPath, recheckJob} from '../round/round.ts'
+import {amendmentsPath, salaryRecheckJobName} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {
   findOfficialsToRecheck,
   listRoundsWithOrders,
-  mayChangeResults,
-  outdatedLines,
+  mayEventAffectSalaryResults,
+  selectOutdatedSalaryLines,
   setAmendmentFlags,
 } from './amendment.store.ts'
 import {
-  changedResults,
   isReadyToAmend,
+  listChangedSalaryResults,
+  listSalaryResultsToAmend,
   needsAmending,
   type ResultToAmend,
-  resultsToAmend,
   type SalaryRuling,
 } from './amendment.ts'
 import {syncSalaryNewcomers} from './newcomers.actions.ts'
@@ -57,7 +57,9 @@ async function lockOrderedRounds(tx: Tx): Promise<string[]> {
 
 async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: SalaryRuling[] = []) {
   const own = await lockOrderedRounds(tx)
-  return (await resultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) => own.includes(round.id))
+  return (await listSalaryResultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) =>
+    own.includes(round.id),
+  )
 }
 
 /**
@@ -90,7 +92,7 @@ async function addLineVersion(tx: Tx, {was, line, increase}: ResultToAmend, orde
   const {title, firstName, surname, nationalIdSealed, ...columns} = line
   const edition = (await listLineEditions(tx.db, line)).length + 1
   const row = {...columns, ...increase, edition, orderId, state: 'drafted' as const, letterSentOn: null, toAmend: null}
-  await salaryLines.add(tx, null, row, 'added', answerChanges(parseLineAnswers(was), parseLineAnswers(line)))
+  await salaryLines.add(tx, null, row, 'added', diffEligibilityAnswers(parseLineAnswers(was), parseLineAnswers(line)))
 }
 
 /** Drafts the amending orders for one pool's results: one for each original order that is amended. */
@@ -102,7 +104,7 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedP
     (order) => isSalaryOrderIssued(order) && order.kind === 'salary',
   )
   const ofPool = issued.find((order) => parseIncreaseTerms(order)?.poolId === pool.id) ?? issued[0]
-  const draft = await orderDrafter(tx, round)
+  const draft = await createSalaryOrderDrafter(tx, round)
   const owed = await loadArrearsCalculator(tx.db, round, all)
   const planned = await salariesBeingAmended(tx.db)
   const ids: string[] = []
@@ -234,18 +236,18 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
 const maxTargetedRechecks = 30
 
 export async function scheduleSalaryRecheck({db}: Tx, all: readonly RecordedEvent[]): Promise<void> {
-  const events = all.filter(mayChangeResults)
+  const events = all.filter(mayEventAffectSalaryResults)
   if (events.length === 0 || (await listRoundsWithOrders(db)).length === 0) return
   const officialIds = events.length > maxTargetedRechecks ? null : await findOfficialsToRecheck(db, events)
-  if (officialIds === null) await scheduleJob(db, {kind: recheckJob, slot: recheckJob})
-  else if (officialIds.length > 0) await scheduleJob(db, {kind: recheckJob, payload: {officialIds}})
+  if (officialIds === null) await scheduleJob(db, {kind: salaryRecheckJobName, slot: salaryRecheckJobName})
+  else if (officialIds.length > 0) await scheduleJob(db, {kind: salaryRecheckJobName, payload: {officialIds}})
 }
 
 export const recheckSalaryResults: JobRunner = async (deps, {caller, payload}) => {
   const officialIds = (payload.officialIds as string[] | undefined) ?? null
   await syncSalaryNewcomers(deps, caller, officialIds)
-  const found = await changedResults(deps, deps.db, {officialIds})
-  const flagged = await outdatedLines(deps.db)
+  const found = await listChangedSalaryResults(deps, deps.db, {officialIds})
+  const flagged = await selectOutdatedSalaryLines(deps.db)
     .select(['id', 'roundId', 'toAmend'])
     .$if(officialIds !== null, (query) => query.where('officialId', 'in', officialIds ?? []))
     .execute()

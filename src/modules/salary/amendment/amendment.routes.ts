@@ -6,9 +6,9 @@ import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {optionalTickedValues} from '#web/fields'
 import {bahtOrNull} from '../increase.ts'
-import {reasonTexts} from '../line/calculation-steps.ts'
+import {describeEligibilityReasons} from '../line/calculation-steps.ts'
 import {amendmentFields} from '../line/line.fields.ts'
-import {exclusionKeys, laterPayTexts} from '../order/order.ts'
+import {describeEffectOnLaterSalaries, listExclusionReasonMessageKeys} from '../order/order.ts'
 import {arrearsCutoffDate} from '../order/pay-plan.ts'
 import {loadArrearsCalculator} from '../order/recalculate.ts'
 import {describeLineDifferences, formatChangedLineValues} from '../round/changes.page.ts'
@@ -16,7 +16,7 @@ import {requireSalaryProvince} from '../round/round.store.ts'
 import {amendmentsPath, roundName, roundsCrumb, salaryLinePath} from '../round/round.ts'
 import {amendSalaryResults} from './amendment.actions.ts'
 import {selectLinesToAmend} from './amendment.store.ts'
-import {isReadyToAmend, type ResultToAmend, resultsToAmend} from './amendment.ts'
+import {isReadyToAmend, listSalaryResultsToAmend, type ResultToAmend} from './amendment.ts'
 
 /** The maximum number of officials on the page. The rest appear once these have been amended. */
 const maxPeople = 300
@@ -25,7 +25,7 @@ async function loadFlaggedResults(ctx: Ctx, deps: Deps) {
   const {id} = await requireSalaryProvince(deps.db, ctx.state.caller.ability)
   const flagged = await selectLinesToAmend(deps.db).select('officialId').distinct().orderBy('officialId').execute()
   const officialIds = flagged.slice(0, maxPeople).map(({officialId}) => officialId)
-  const found = (await resultsToAmend(deps, deps.db, {officialIds})).filter(({round}) => round.unitId === id)
+  const found = (await listSalaryResultsToAmend(deps, deps.db, {officialIds})).filter(({round}) => round.unitId === id)
   const people = new Map(found.filter(isReadyToAmend).map(({line}) => [line.officialId, fullName(line)]))
   return {found, people, more: flagged.length - officialIds.length}
 }
@@ -39,12 +39,12 @@ function buildResultItem(each: ResultToAmend, arrears: number, t: Translate) {
   const before = pay(was.salary, was.raised, special?.specialPay)
   const result = [
     ...formatChangedLineValues(before, pay(line.salary, increase.raised, increase.specialPay), t),
-    ...laterPayTexts(each),
-    ...exclusionKeys(line).map((key) => t(key)),
+    ...describeEffectOnLaterSalaries(each),
+    ...listExclusionReasonMessageKeys(line).map((key) => t(key)),
   ]
   const questions = each.lacksRate
     ? [t('salaryLine.problem.noRate')]
-    : line.verdict === 'unanswered' && reasonTexts(line, t)
+    : line.verdict === 'unanswered' && describeEligibilityReasons(line, t)
   const isSame = was.recorded === line.recorded && was.base === line.base
   const next = waitsFor
     ? {label: t('salaryLine.toAmend.waits'), href: orderPath(waitsFor.id)}

@@ -24,7 +24,7 @@ export const selectLinesToAmend = (db: Reader) =>
  * Selects the salary increase results whose source data, such as leave or appraisal scores, changed after the order was
  * issued. This includes results that the change does not affect.
  */
-export const outdatedLines = (db: Reader) =>
+export const selectOutdatedSalaryLines = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', 'in', [0, 1]).where('state', 'in', ['ordered', 'open'])
 
 export const setAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
@@ -35,7 +35,7 @@ export const setAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | nu
  * round. A personnel file without dated history that was created after the round is skipped. Such a file comes from a
  * late import, and its salary usually includes the increase already.
  */
-export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
+export async function listOfficialsMissingFromRound(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
   const {from} = salaryRoundDates(round)
   const dated = (table: 'officialStatus' | 'officialPosting') =>
     db
@@ -64,7 +64,7 @@ export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, off
  * Lists the officials' rows in a salary round that are not yet covered by any order or amendment, although the round's
  * orders have been issued.
  */
-export function linesNeverOrdered(db: Reader, roundId: string, officialIds: string[] | null) {
+export function listSalaryLinesWithoutOrder(db: Reader, roundId: string, officialIds: string[] | null) {
   const ofRound = db.selectFrom('salaryLine').where('roundId', '=', roundId)
   return ofRound
     .select(['id', 'officialId'])
@@ -98,7 +98,8 @@ const relevantTypes: Record<string, RegExp> = {
   OfficialLeave: /(?<!\.asked)$/,
 }
 
-export const mayChangeResults = ({subject, type}: RecordedEvent): boolean => relevantTypes[subject]?.test(type) ?? true
+export const mayEventAffectSalaryResults = ({subject, type}: RecordedEvent): boolean =>
+  relevantTypes[subject]?.test(type) ?? true
 
 /** Returns the IDs of the officials whom these events may affect, or null if anyone may be affected. */
 export async function findOfficialsToRecheck(db: Reader, events: readonly RecordedEvent[]): Promise<string[] | null> {

@@ -2,8 +2,8 @@
 // result of the previous round.
 import type {Deps, Reader} from '#core'
 import type {OrderTable} from '#modules/personnel'
-import {linesOfPeople, linesOfRound} from '../line/line.store.ts'
-import {givesSpecialPay, type IssuedSalaryResult, issuedResults} from '../order/issued.ts'
+import {linesOfRound, listSalaryLinesOfOfficials} from '../line/line.store.ts'
+import {givesSpecialPay, type IssuedSalaryResult, loadIssuedSalaryLookup} from '../order/issued.ts'
 import {isOrderAbandoned, isOrderedByProvince, isSalaryOrderIssued} from '../order/order.ts'
 import {listSalaryOrderEntries, type PlannedSalaries, salariesBeingAmended} from '../order/pay.store.ts'
 import {type RecalculatedResult, recalculateSalaryLines} from '../order/recalculate.ts'
@@ -47,12 +47,12 @@ async function findChangedInRound(
   planned: PlannedSalaries,
 ) {
   const {officialIds, rulings = []} = query
-  const all = await (officialIds ? linesOfPeople(db, round.id, officialIds) : linesOfRound(db, round.id))
+  const all = await (officialIds ? listSalaryLinesOfOfficials(db, round.id, officialIds) : linesOfRound(db, round.id))
   const currentLines = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
   if (currentLines.length === 0) return []
   const ruled = new Map(rulings.flatMap((each) => (each.roundId === round.id ? [[each.officialId, each]] : [])))
   const orders = await ordersOfRound(db, round.id)
-  const issued = await issuedResults(db, orders.filter(givesSpecialPay))
+  const issued = await loadIssuedSalaryLookup(db, orders.filter(givesSpecialPay))
   const waiting = orders.filter(
     (order) =>
       !isOrderAbandoned(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isSalaryOrderIssued(order)),
@@ -76,7 +76,7 @@ async function findChangedInRound(
 }
 
 /** Lists the results whose records have changed or that must be amended, earliest round first. `officialIds`: null for everybody. */
-export async function changedResults(deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> {
+export async function listChangedSalaryResults(deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> {
   const planned = await salariesBeingAmended(db)
   const found: ResultToAmend[] = []
   for (const round of await listRoundsWithOrders(db))
@@ -89,5 +89,5 @@ export async function changedResults(deps: Deps, db: Reader, query: Query): Prom
   return found
 }
 
-export const resultsToAmend = async (deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> =>
-  (await changedResults(deps, db, query)).filter(needsAmending)
+export const listSalaryResultsToAmend = async (deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> =>
+  (await listChangedSalaryResults(deps, db, query)).filter(needsAmending)

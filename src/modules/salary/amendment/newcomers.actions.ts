@@ -8,15 +8,15 @@ import {findRoundChanges} from '../round/changes.ts'
 import {addSalaryLines} from '../round/round.actions.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {linesNeverOrdered, listRoundsWithOrders, possibleNewcomers} from './amendment.store.ts'
+import {listOfficialsMissingFromRound, listRoundsWithOrders, listSalaryLinesWithoutOrder} from './amendment.store.ts'
 
 /**
  * Finds the officials who are missing from a salary round. Also finds those who were added because of a transfer that
  * has since been corrected or cancelled.
  */
 async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
-  const candidates = await possibleNewcomers(db, round, officialIds)
-  const waiting = await linesNeverOrdered(db, round.id, officialIds)
+  const candidates = await listOfficialsMissingFromRound(db, round, officialIds)
+  const waiting = await listSalaryLinesWithoutOrder(db, round.id, officialIds)
   const ids = [...candidates, ...waiting.map(({officialId}) => officialId)]
   const people = ids.length > 0 ? (await readRoundRecords(db, round, ids)).people : []
   const belonging = new Set(people.map(({officialId}) => officialId))

@@ -6,7 +6,7 @@ import {fact} from '#web'
 import {hundredthsText, type Increase} from '../increase.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {parseLineReasons, resolveLineFacts} from './line.ts'
+import {mergeSalaryEligibilityData, parseLineReasons} from './line.ts'
 
 const tones = {eligible: 'good', 'not-eligible': 'neutral', unanswered: 'attention', elsewhere: 'info', left: 'neutral'}
 
@@ -15,7 +15,7 @@ export const verdictBadge = ({verdict}: Pick<SalaryLineTable, 'verdict'>, t: Tra
   label: t(`salaryLine.verdict.${verdict}`),
 })
 
-export const reasonTexts = (line: SalaryLineTable, t: Translate): string[] =>
+export const describeEligibilityReasons = (line: SalaryLineTable, t: Translate): string[] =>
   parseLineReasons(line).map((reason) => t(`salaryLine.${line.verdict === 'unanswered' ? 'asks' : 'fails'}.${reason}`))
 
 export function describeIncreaseCalculation(
@@ -26,7 +26,7 @@ export function describeIncreaseCalculation(
 ) {
   const {salary, base, ceiling, grade} = line
   const {percent, calculated, raised, specialPay} = increase
-  const {score} = resolveLineFacts(line, round)
+  const {score} = mergeSalaryEligibilityData(line, round)
   const step = (name: string, value: string | null, note: string | null = null) =>
     fact(t(`salaryLine.column.${name}`), value ?? t('salaryLine.notRecorded'), {note})
   const baht = (satang: number | null) => (satang === null ? null : t('salaryLine.baht', {amount: formatBaht(satang)}))
@@ -51,7 +51,7 @@ export function describeIncreaseCalculation(
     step('salary', baht(salary)),
     ...(line.verdict === 'eligible' ? arithmetic : []),
     ...(line.verdict === 'not-eligible'
-      ? [step('raised', t('salaryLine.notRaised'), reasonTexts(line, t).join(' · '))]
+      ? [step('raised', t('salaryLine.notRaised'), describeEligibilityReasons(line, t).join(' · '))]
       : []),
     ...(line.verdict === 'eligible' || line.verdict === 'not-eligible'
       ? [step('salaryAfter', baht(salary === null ? null : salary + raised))]

@@ -10,10 +10,15 @@ import {
   numericCell,
   textBlock,
 } from '#services/approvals'
-import {type EditableDocument, rewordedBody, shippedBody, toDocumentView} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type EditableDocument,
+  loadBodyWithCustomWording,
+  toDocumentView,
+} from '#services/documents'
 import {type Day, formatDay, fullName, isSameName} from '#thai'
-import {grievanceDays} from '../law.ts'
-import {arrearsTexts, type IssuedSalaryResult, issuedResults, loadOrderArrears} from '../order/issued.ts'
+import {loadGrievanceTimeLimitDays} from '../law.ts'
+import {arrearsTexts, type IssuedSalaryResult, loadIssuedSalaryLookup, loadOrderArrears} from '../order/issued.ts'
 import {orderedIncrease} from '../pool/pool.ts'
 import {ordersOfRound, roundById, salaryRoundEntity} from '../round/round.store.ts'
 import {isEmployeeRound, roundName, roundPath, salaryRoundDates} from '../round/round.ts'
@@ -63,7 +68,7 @@ function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, not
       .filter(({value}) => value !== t('salaryLine.notRecorded'))
       .map(({label, value, note}) => [documentCell(label), numericCell(String(value ?? '')), documentCell(note ?? '')]),
   }
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: 'salary-letter',
     unitId,
     shipped: defaultWording,
@@ -141,7 +146,7 @@ async function findReplacementSigner(
 export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, lines: readonly NamedSalaryLine[]) {
   const {db, clock} = deps
   const orders = await ordersOfRound(db, round.id)
-  const issuedTo = await issuedResults(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
+  const issuedTo = await loadIssuedSalaryLookup(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
   const {owed} = await loadOrderArrears(db, round, amended)
   const units = await unitDirectory(db)
@@ -177,7 +182,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
     }
   })
   // The time limit for a grievance applies only to civil servants.
-  const days = isEmployeeRound(round) ? null : await grievanceDays(deps, db)
+  const days = isEmployeeRound(round) ? null : await loadGrievanceTimeLimitDays(deps, db)
   // Salary letters are generated afresh each time instead of being archived. They use the default wording from the time
   // of the round's first order, so that later edits to that wording do not alter them.
   const moment = {firstEditionId: orders.map(({id}) => id).sort()[0]}
@@ -189,7 +194,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
     if (!successors.has(key))
       successors.set(key, await findReplacementSigner(deps, round.unitId, signerName, orderedOn, datedOn))
     const {document, wording} = letterBody(round.unitId, result, days)
-    const body = (await rewordedBody(db, wording, round.id, moment)) ?? document
+    const body = (await loadBodyWithCustomWording(db, wording, round.id, moment)) ?? document
     letters.push({
       ...result,
       ...successors.get(key),

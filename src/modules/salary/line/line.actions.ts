@@ -18,7 +18,7 @@ import {recordTypedScore} from './typed-score.actions.ts'
 
 type CallerContext = Pick<Caller, 'actor' | 'ability'> & {db: Reader; today: Day}
 
-export const mustAnswerOwnLine = async (
+export const mustEnterOwnEligibilityAnswers = async (
   asker: CallerContext,
   {officialId, unitId}: SalaryLineTable,
 ): Promise<boolean> =>
@@ -43,7 +43,7 @@ async function requireSecondPersonCheck(tx: Tx, deps: Deps, {id, unitId}: Salary
 type LineRef = {id: string; roundId: string; version: number}
 
 /** Returns the old and new values of HR's changed answers about an official's eligibility, for the audit trail. */
-export function answerChanges(before: SalaryLineAnswers, after: SalaryLineAnswers) {
+export function diffEligibilityAnswers(before: SalaryLineAnswers, after: SalaryLineAnswers) {
   const names = Object.keys(after) as (keyof SalaryLineAnswers)[]
   const of = (answers: SalaryLineAnswers) =>
     Object.fromEntries(
@@ -70,7 +70,7 @@ export async function saveLineAnswers(
   const round = await lockOpenSalaryRound(tx, roundId)
   const line = await salaryLines.lockForUpdate(tx, id, 'read', version)
   if (line.state !== 'open') throw conflict('salaryRound.problem.settled')
-  const isOwn = await mustAnswerOwnLine(tx, line)
+  const isOwn = await mustEnterOwnEligibilityAnswers(tx, line)
   if (!isOwn && (await isOwnFile(tx, line.officialId))) throw forbidden('salaryLine.problem.own')
   tx.require('edit', 'SalaryLine', {unitId: line.unitId})
   const pool = (await listRoundPools(tx.db, roundId)).find((each) => each.id === poolId)
@@ -80,7 +80,7 @@ export async function saveLineAnswers(
   const next = isOwn
     ? {answers: JSON.stringify(answers), recorded: line.recorded}
     : await recordTypedScore(tx, deps, {...line, round}, answers)
-  const {before, after} = answerChanges(parseLineAnswers(line), answers)
+  const {before, after} = diffEligibilityAnswers(parseLineAnswers(line), answers)
   const changes = {
     ...next,
     poolId,

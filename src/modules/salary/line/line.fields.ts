@@ -58,7 +58,7 @@ export function omittedAnswerFields(line: SalaryLineTable, round: SalaryRoundTab
 export const pickLineAnswers = (input: Input<typeof answerFields>): SalaryLineAnswers =>
   Object.fromEntries(names.map((name) => [name, input[name] ?? null]))
 
-export function answerValues(line: SalaryLineTable) {
+export function buildEligibilityFormValues(line: SalaryLineTable) {
   const shown = ([name, value]: [string, unknown]) => {
     if (typeof value === 'boolean') return [name, value ? 'yes' : 'no']
     return [name, /score/i.test(name) && typeof value === 'number' ? hundredthsText(value) : value]

@@ -43,13 +43,19 @@ import {
   salaryRoundDates,
 } from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {describeIncreaseCalculation, reasonTexts, verdictBadge} from './calculation-steps.ts'
+import {describeEligibilityReasons, describeIncreaseCalculation, verdictBadge} from './calculation-steps.ts'
 import {amendmentWarnings, buildSalaryLetters} from './letter.paper.ts'
-import {mustAnswerOwnLine, saveLineAnswers} from './line.actions.ts'
-import {amendmentFields, answerFields, answerValues, omittedAnswerFields, pickLineAnswers} from './line.fields.ts'
+import {mustEnterOwnEligibilityAnswers, saveLineAnswers} from './line.actions.ts'
+import {
+  amendmentFields,
+  answerFields,
+  buildEligibilityFormValues,
+  omittedAnswerFields,
+  pickLineAnswers,
+} from './line.fields.ts'
 import {findNamedSalaryLine, listLineEditions, type NamedSalaryLine} from './line.store.ts'
-import {parseLineAnswers, parseLineReasons, parseLineRecords, resolveLineFacts} from './line.ts'
-import {hasCorrectableScore, scoreQuestions} from './typed-score.actions.ts'
+import {mergeSalaryEligibilityData, parseLineAnswers, parseLineReasons, parseLineRecords} from './line.ts'
+import {hasCorrectableScore, listScoreOverwriteConfirmations} from './typed-score.actions.ts'
 
 type LoadedLine = NamedSalaryLine & {round: SalaryRoundTable; pool: SalaryPoolTable}
 
@@ -65,7 +71,7 @@ const conditions = [
 ]
 
 function describeConditions(line: LoadedLine, t: Translate) {
-  const now = resolveLineFacts(line, line.round)
+  const now = mergeSalaryEligibilityData(line, line.round)
   const recorded = parseLineRecords(line)
   const answers: Record<string, unknown> = parseLineAnswers(line)
   return conditions.slice(0, isEmployeeRound(line.round) ? 1 : undefined).map((name) => {
@@ -95,7 +101,7 @@ function linePage(line: LoadedLine, {increase, unit, orders, editions}: LinePage
   const isOpen = round.state === 'open' && line.state === 'open'
   const isCurrent = line.state === 'ordered' || (line.state === 'open' && round.state === 'ordered')
   const notes = [
-    ...(line.verdict === 'unanswered' ? reasonTexts(line, t) : []),
+    ...(line.verdict === 'unanswered' ? describeEligibilityReasons(line, t) : []),
     ...(recorded.hasMoved ? [t('salaryLine.moved', {payroll: recorded.payroll ?? 0})] : []),
     ...(line.retires ? [t('salaryLine.retiring')] : []),
     ...(line.verdict === 'elsewhere' || line.verdict === 'left'
@@ -171,7 +177,7 @@ async function loadLine(ctx: Ctx, {db}: Deps): Promise<LoadedLine> {
 }
 
 const isOwnToAnswer = ({state}: Ctx, {db, clock}: Deps, line: LoadedLine) =>
-  mustAnswerOwnLine({...state.caller, db, today: clock.today()}, line)
+  mustEnterOwnEligibilityAnswers({...state.caller, db, today: clock.today()}, line)
 
 async function editableLine(ctx: Ctx, deps: Deps, {orOwn = false} = {}): Promise<LoadedLine> {
   const line = await loadLine(ctx, deps)
@@ -209,11 +215,12 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
       remark: field.textarea(500, {optional: true, rows: 2, help: true}),
     },
     adapt: leftOut,
-    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, pickLineAnswers(input)),
+    questions: (line, input, {state}) =>
+      listScoreOverwriteConfirmations(deps.db, state.caller.ability, line, pickLineAnswers(input)),
     widgets: async ({roundId}) => ({
       poolId: {options: (await listRoundPools(deps.db, roundId)).map(({id, name}) => ({value: id, label: name}))},
     }),
-    values: (line) => ({...answerValues(line), remark: line.remark}),
+    values: (line) => ({...buildEligibilityFormValues(line), remark: line.remark}),
     version: ({version}) => version,
     run: (tx, {id, roundId}, {poolId, remark, ...input}, {version}) =>
       saveLineAnswers(tx, deps, {id, roundId, version}, {answers: pickLineAnswers(input), poolId, remark}),
@@ -234,13 +241,14 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
       ownPercent: hundredthsField(hundredPercent, {help: true}),
       ...amendmentFields,
     },
-    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, pickLineAnswers(input)),
+    questions: (line, input, {state}) =>
+      listScoreOverwriteConfirmations(deps.db, state.caller.ability, line, pickLineAnswers(input)),
     adapt: async (line, ctx) => ({
       ...(await leftOut(line, ctx)),
       ownPercent: hundredthsField((await loadSalaryLaw(deps, deps.db, line.round)).most, {help: true}),
     }),
     values: (line) => ({
-      ...answerValues(line),
+      ...buildEligibilityFormValues(line),
       ownPercent: line.ownPercent === null ? '' : hundredthsText(line.ownPercent),
     }),
     run: (tx, line, {ownPercent, remark, funding, ...input}) =>

@@ -60,7 +60,11 @@ export const linesOfRound = (db: Reader, roundId: string): Promise<NamedSalaryLi
     .execute()
 
 /** Lists these officials' lines in a round, oldest edition first, excluding replaced and dropped lines. */
-export async function linesOfPeople(db: Reader, roundId: string, officialIds: string[]): Promise<NamedSalaryLine[]> {
+export async function listSalaryLinesOfOfficials(
+  db: Reader,
+  roundId: string,
+  officialIds: string[],
+): Promise<NamedSalaryLine[]> {
   const ofRound = selectLinesWithNames(db)
     .where('salaryLine.roundId', '=', roundId)
     .where('salaryLine.state', 'in', activeStates)
@@ -210,7 +214,7 @@ export const listOfficialSalaryResults = (db: Reader, ability: Ability, official
  * Lists the IDs of the orders in which a round's salary increases are drafted but not yet issued. If such an order is
  * abandoned, the round must be reopened so that those increases can be drafted again.
  */
-export const awaitedOrders = (db: Reader, roundId: string) =>
+export const listPendingSalaryOrderIds = (db: Reader, roundId: string) =>
   db
     .selectFrom('salaryLine')
     .select('orderId')

@@ -89,7 +89,7 @@ export const listAnswersAboveRecord = (
  * first, then HR's answer for this official, then HR's declaration for the whole round. One answer always wins:
  * `isHere: false`, which means that this province's governor does not order the increase.
  */
-export function resolveLineFacts(
+export function mergeSalaryEligibilityData(
   line: StoredFacts,
   round: SalaryRoundTable,
 ): RecordedLineFacts & {halfYearsScored: number | null} {
@@ -127,7 +127,10 @@ const withoutUnknown = (facts: Record<string, string | number | boolean | null>)
 const noLimit = 999
 
 /** Converts a line's facts to the names and units that the eligibility rules use. */
-export function conditionFacts(now: ReturnType<typeof resolveLineFacts>, round: SalaryRoundTable): Facts {
+export function toEligibilityRuleFacts(
+  now: ReturnType<typeof mergeSalaryEligibilityData>,
+  round: SalaryRoundTable,
+): Facts {
   const score = now.score === null ? null : now.score / 100
   if (isEmployeeRound(round))
     return withoutUnknown({
@@ -163,8 +166,8 @@ function findBaseAndCeiling(now: RecordedLineFacts, {round, bases}: EligibilityC
  * Evaluates the eligibility rules for a hypothetical increase. Returns the conditions that fail and those whose facts
  * are missing.
  */
-function evaluateConditions(now: ReturnType<typeof resolveLineFacts>, {round, judge}: EligibilityContext) {
-  const reasons = judge({...conditionFacts(now, round), percent: 1})
+function evaluateConditions(now: ReturnType<typeof mergeSalaryEligibilityData>, {round, judge}: EligibilityContext) {
+  const reasons = judge({...toEligibilityRuleFacts(now, round), percent: 1})
     .filter(({outcome}) => outcome !== 'not-applicable')
     .flatMap((each) => each.reasons)
   const those = (holds: boolean | null) => [
@@ -193,7 +196,7 @@ export const daysInAMonth = 365 / 12
  * Returns the eligibility data with the highest possible leave figures. An agency's reported leave total may or may not
  * include leave forms that were recorded later, so this function adds those forms on top.
  */
-function withLaterLeave(now: ReturnType<typeof resolveLineFacts>) {
+function withLaterLeave(now: ReturnType<typeof mergeSalaryEligibilityData>) {
   const worst = {...now}
   for (const {figure, sent, recorded} of now.laterLeave ?? [])
     if (figure !== 'daysAway') worst[figure] = sent + recorded
@@ -202,7 +205,7 @@ function withLaterLeave(now: ReturnType<typeof resolveLineFacts>) {
 }
 
 function decideVerdict(
-  now: ReturnType<typeof resolveLineFacts>,
+  now: ReturnType<typeof mergeSalaryEligibilityData>,
   judging: EligibilityContext,
   line: StoredFacts,
 ): [EligibilityVerdict, string[]] {
@@ -222,7 +225,7 @@ function decideVerdict(
 
 /** Calculates a line's derived columns, such as verdict, base and ceiling, from its records and answers. */
 export function deriveLineColumns(line: StoredFacts, judging: EligibilityContext) {
-  const now = resolveLineFacts(line, judging.round)
+  const now = mergeSalaryEligibilityData(line, judging.round)
   const [verdict, reasons] = decideVerdict(now, judging, line)
   const pay = findBaseAndCeiling(now, judging)
   return {

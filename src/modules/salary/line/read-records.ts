@@ -3,15 +3,15 @@ import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import {loadAppraisalRoundsEndingOn, loadScoresForSalaryIncrease} from '#modules/performance'
 import {
-  atWork,
-  governorPower,
+  atWorkStatus,
+  getGovernorAuthority,
   type HalfYearLeave,
   isGroup,
   leftService,
   loadHalfYearLeave,
   mapUnitsToDepartments,
-  servesElsewhere,
-  suspended,
+  servingElsewhereStatus,
+  suspendedStatus,
 } from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 import type {PlannedSalaries} from '../order/pay.store.ts'
@@ -102,7 +102,7 @@ export async function readRoundRecords(
   // takes effect.
   const elsewhere = new Set(
     pluckIds(register.people).filter(
-      (id) => findRowValidOn(register.statuses.get(id), days.frozenOn)?.status === servesElsewhere,
+      (id) => findRowValidOn(register.statuses.get(id), days.frozenOn)?.status === servingElsewhereStatus,
     ),
   )
   const people = register.people.flatMap((person) => {
@@ -149,7 +149,7 @@ function postAndPay(person: Person & {unitId: string}, register: SalaryRegister,
   const salary = findRowValidOn(register.salaries.get(person.id), salaryDate)?.salary ?? null
   const post = {kind: round.staffKind, positionType, level: positionLevel}
   // The governor does not order the increase of an agency head, whichever administration the position belongs to.
-  const power = governorPower({...post, administration: administration ?? 'provincial'})?.salary
+  const power = getGovernorAuthority({...post, administration: administration ?? 'provincial'})?.salary
   const isElsewhere = power === 'told' || power === 'opinion'
   const frozen = findAffiliation(person, register, frozenOn).posting
   const contracts = register.entries.get(person.id)?.filter(({kind}) => kind === 'contract')
@@ -178,7 +178,7 @@ function calculateServiceFacts(
 ) {
   const {id, enteredOn, absentSince, absenceExcused} = person
   const {from, to} = salaryRoundDates(round)
-  const months = monthsByStatus(register.statuses.get(id) ?? [], atWork, {
+  const months = monthsByStatus(register.statuses.get(id) ?? [], atWorkStatus, {
     from: enteredOn > from ? enteredOn : from,
     to,
   })
@@ -191,14 +191,14 @@ function calculateServiceFacts(
     ?.some(({kind, validFrom, details}) => kind === 'penalty' && isWithin(validFrom) && details.penalty !== 'ภาคทัณฑ์')
   // An imported workbook can show a suspension or study leave without its start date.
   const atFirst = findRowValidOn(register.statuses.get(id), from)
-  const isUndated = atFirst?.validFrom === null && [suspended, 'ลาศึกษาต่อ'].includes(atFirst.status)
+  const isUndated = atFirst?.validFrom === null && [suspendedStatus, 'ลาศึกษาต่อ'].includes(atFirst.status)
   const unexcused = leave?.unexcusedDays ?? null
   // Rounds a number of months to two decimals. One day is about 0.03 months, so this rounding cannot change whether an
   // eligibility limit is met.
   const rounded = (value: number) => Math.max(0, Math.round(value * 100) / 100)
   return {
-    monthsServed: isUndated ? null : rounded(sum(atWork, servesElsewhere, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
-    monthsSuspended: isUndated ? null : rounded(sum(suspended, leftService)),
+    monthsServed: isUndated ? null : rounded(sum(atWorkStatus, servingElsewhereStatus, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
+    monthsSuspended: isUndated ? null : rounded(sum(suspendedStatus, leftService)),
     leaveDays: leave?.leaveDays ?? null,
     leaveTimes: leave?.leaveTimes ?? null,
     lateTimes: leave?.lateTimes ?? null,

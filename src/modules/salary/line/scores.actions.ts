@@ -9,7 +9,7 @@ import {
   loadScoresForSalaryIncrease,
   prepareRoundsForScoreImport,
 } from '#modules/performance'
-import {listOfficialIdsAndNames, nameInRow, officialFinder} from '#modules/personnel'
+import {createImportRowOfficialFinder, joinImportRowName, listOfficialIdsAndNames} from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
 import {
   addRowNote,
@@ -27,23 +27,23 @@ import {assertSalaryRoundOpen, lockOpenSalaryRound} from '../round/round.actions
 import {salaryRoundEntity} from '../round/round.store.ts'
 import {parseRoundGrades, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {answerChanges} from './line.actions.ts'
+import {diffEligibilityAnswers} from './line.actions.ts'
 import {answerFields} from './line.fields.ts'
 import {listRoundLineEditions, salaryLines, updateSalaryLines} from './line.store.ts'
 import {
   deriveLineColumns,
   meanScore,
+  mergeSalaryEligibilityData,
   parseLineAnswers,
   parseLineRecords,
-  resolveLineFacts,
   type SalaryLineAnswers,
 } from './line.ts'
-import {scoresForm} from './scores.ts'
-import {isCompleteScore, replacesFormMessage} from './typed-score.actions.ts'
+import {buildSalaryScoreImportLayout} from './scores.ts'
+import {buildScoreOverwriteWarning, isCompleteScore} from './typed-score.actions.ts'
 
 const scoreFields = {firstScore: answerFields.firstScore, score: answerFields.score}
 
-export async function scoresIntake(
+export async function createSalaryScoreImportHandler(
   deps: Deps,
   {ability}: Caller,
   {id = '', doneOn}: ImportParameters,
@@ -53,7 +53,7 @@ export async function scoresIntake(
   return {
     office: {area: 'personnel', unitId: round.unitId},
     from: {label: 'salaryRound.form.scores.title', href: `${roundPath(id)}/scores`},
-    form: scoresForm(round),
+    form: buildSalaryScoreImportLayout(round),
     atOnce: true,
     async take(tx, _, table) {
       const {people, hasOwn} = await importScores(tx, deps, id, table, doneOn || null)
@@ -75,7 +75,7 @@ type Row = {line: SalaryLineTable; answers: SalaryLineAnswers; result?: number}
 async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, toldOn: Day | null) {
   const round = await lockOpenSalaryRound(tx, id)
   const byOfficial = new Map((await listRoundLineEditions(tx.db, id)).map((line) => [line.officialId, line]))
-  const find = await officialFinder(tx.db, deps.keys, table.rows, {
+  const find = await createImportRowOfficialFinder(tx.db, deps.keys, table.rows, {
     provinceId: round.unitId,
     includes: (officialId) => byOfficial.has(officialId),
     unknown: 'salaryRound.problem.notInRound',
@@ -88,36 +88,41 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, 
   )
   const seen = new Set<string>()
   let hasOwn = false
-  const rows = await readAllRowsOrReject<Row>(table, scoresForm(round).columns, async (values, {place}) => {
-    const skip = (key: string) => {
-      addRowNote(table.reading, 'skipped', {place, name: nameInRow(values), message: {key}})
-      return {}
-    }
-    const who = await find(values)
-    if (typeof who !== 'string') return {unmatched: who}
-    if (seen.has(who)) throw invalidField('name', 'personnel.row.twice')
-    seen.add(who)
-    const line = byOfficial.get(who)!
-    if (line.state !== 'open') return skip('salaryRound.problem.settled')
-    const scores = parseFields(scoreFields, values)
-    const score = meanScore(scores)
-    if (score === null && resolveLineFacts(line, round).score === null) return skip('salaryRound.form.scores.empty')
-    const isResult = score !== null && isCompleteScore(scores, round) && appraisal.takes(who, score)
-    const checked = checkRow(line, scores, released.get(who)?.score ?? null, isResult)
-    const isOwn = !can(tx.ability, 'edit', 'SalaryLine', line) || own.some(({officialId}) => officialId === who)
-    if (checked.known) return checked
-    hasOwn ||= isOwn
-    if (isOwn) return skip('paperScores.problem.own')
-    const skipped = score !== null && appraisal.gradeProblem(who, parseRoundGrades(round), score, values.grade)
-    if (skipped) return {skipped}
-    const onForm = released.has(who) ? null : appraisal.scoreOnForm(who)
-    const replaced = score === null || onForm === null ? [] : [replacesFormMessage(onForm, score)]
-    const remarks = checked.data?.result === undefined ? explainUnrecordedScore(appraisal, who, score) : replaced
-    return {
-      ...checked,
-      noted: [listScoreScaleWarnings(scores.firstScore, scores.score), checked.noted ?? [], remarks].flat(),
-    }
-  })
+  const rows = await readAllRowsOrReject<Row>(
+    table,
+    buildSalaryScoreImportLayout(round).columns,
+    async (values, {place}) => {
+      const skip = (key: string) => {
+        addRowNote(table.reading, 'skipped', {place, name: joinImportRowName(values), message: {key}})
+        return {}
+      }
+      const who = await find(values)
+      if (typeof who !== 'string') return {unmatched: who}
+      if (seen.has(who)) throw invalidField('name', 'personnel.row.twice')
+      seen.add(who)
+      const line = byOfficial.get(who)!
+      if (line.state !== 'open') return skip('salaryRound.problem.settled')
+      const scores = parseFields(scoreFields, values)
+      const score = meanScore(scores)
+      if (score === null && mergeSalaryEligibilityData(line, round).score === null)
+        return skip('salaryRound.form.scores.empty')
+      const isResult = score !== null && isCompleteScore(scores, round) && appraisal.takes(who, score)
+      const checked = checkRow(line, scores, released.get(who)?.score ?? null, isResult)
+      const isOwn = !can(tx.ability, 'edit', 'SalaryLine', line) || own.some(({officialId}) => officialId === who)
+      if (checked.known) return checked
+      hasOwn ||= isOwn
+      if (isOwn) return skip('paperScores.problem.own')
+      const skipped = score !== null && appraisal.gradeProblem(who, parseRoundGrades(round), score, values.grade)
+      if (skipped) return {skipped}
+      const onForm = released.has(who) ? null : appraisal.scoreOnForm(who)
+      const replaced = score === null || onForm === null ? [] : [buildScoreOverwriteWarning(onForm, score)]
+      const remarks = checked.data?.result === undefined ? explainUnrecordedScore(appraisal, who, score) : replaced
+      return {
+        ...checked,
+        noted: [listScoreScaleWarnings(scores.firstScore, scores.score), checked.noted ?? [], remarks].flat(),
+      }
+    },
+  )
   await appraisal.record(
     rows.flatMap(({line: {officialId}, result}) => (result === undefined ? [] : {officialId, score: result})),
     toldOn,
@@ -161,7 +166,7 @@ function checkRow(
     return {...replaces, data: {line, answers: {...answers, firstScore: null, score: null}, result: score}}
   if (released !== null)
     throw invalidField('score', 'salaryRound.problem.otherScore', {score: hundredthsText(released)})
-  const known = Object.keys(answerChanges(answers, scores).after).length === 0
+  const known = Object.keys(diffEligibilityAnswers(answers, scores).after).length === 0
   return {...replaces, known, data: {line, answers: {...answers, ...scores}}}
 }
 
@@ -176,7 +181,7 @@ async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Ro
   const changed = rows.flatMap(({line, answers}) => {
     const was = parseLineRecords(line)
     const {score = null, grade = null} = released.get(line.officialId) ?? {}
-    const change = answerChanges(
+    const change = diffEligibilityAnswers(
       {...parseLineAnswers(line), ...(was.score !== null && {score: was.score})},
       {...answers, score: score ?? answers.score ?? null},
     )

@@ -1,5 +1,5 @@
 // The scores of a round as a workbook, for an office that appraises on paper or in another system.
-import {buildPeriodImportTarget, type Column, type TableForm} from '#lib/tables'
+import {buildPeriodImportTarget, type Column, type ImportTableDefinition} from '#lib/tables'
 import {gradeColumn, scoreColumn} from '#modules/performance'
 import {personColumns} from '#modules/personnel'
 import {isEmployeeRound, type RoundKey, salaryRoundDates} from '../round/round.ts'
@@ -27,7 +27,7 @@ const halfYears: Column[] = [
   },
 ]
 
-export const scoresForm = (round: RoundKey): TableForm => ({
+export const buildSalaryScoreImportLayout = (round: RoundKey): ImportTableDefinition => ({
   name: isEmployeeRound(round) ? 'wage-scores' : 'salary-scores',
   target: buildPeriodImportTarget(salaryRoundDates(round).from, salaryRoundDates(round).to),
   people: true,

@@ -45,7 +45,7 @@ export const hasCorrectableScore = async (db: Reader, ability: Ability, line: Li
  * Returns a confirmation question if the score that HR entered would replace a different total from an appraisal form
  * completed in Mukda.
  */
-export async function scoreQuestions(
+export async function listScoreOverwriteConfirmations(
   db: Reader,
   ability: Ability,
   line: LineInRound,
@@ -54,10 +54,10 @@ export async function scoreQuestions(
   const score = newScore(line, typed)
   const onForm = score === null ? null : await scoreToReplace(db, ability, line)
   if (score === null || !onForm || onForm.isFromPaper || onForm.score === score) return []
-  return [replacesFormMessage(onForm.score, score)]
+  return [buildScoreOverwriteWarning(onForm.score, score)]
 }
 
-export const replacesFormMessage = (onForm: number, score: number): Message => ({
+export const buildScoreOverwriteWarning = (onForm: number, score: number): Message => ({
   key: 'salaryRound.form.scores.replacesForm',
   values: {other: hundredthsText(onForm), score: hundredthsText(score)},
 })

@@ -36,7 +36,7 @@ type Draft = {
  * Returns a function that drafts an order and returns its ID. If an entry cannot be applied to a personnel file, the
  * function throws a refusal that names the officials concerned.
  */
-export async function orderDrafter(tx: Tx, round: SalaryRoundTable) {
+export async function createSalaryOrderDrafter(tx: Tx, round: SalaryRoundTable) {
   const units = await loadUnitDirectoryOnDate(tx.db)
   const agencyOf = ({line}: SalaryResult) => units.get(units.get(line.unitId)?.officeId ?? '')?.name ?? ''
   return async ({kind, pool, heading, correctsOrderId, terms, results}: Draft): Promise<string> => {

@@ -3,7 +3,7 @@
 
 import {type Reader, translator} from '#core'
 import {
-  arrearsText,
+  formatArrears,
   formatMonthlyArrears,
   formatOrderNumber,
   type MonthAmount,
@@ -16,7 +16,7 @@ import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {isSalaryOrderIssued} from './order.ts'
 import {listSalaryOrderEntries, loadPayRows, loadPayrollStatus} from './pay.store.ts'
-import {arrearsCutoffDate, payChangeByOrderLine, prorateByMonth} from './pay-plan.ts'
+import {arrearsCutoffDate, createPayChangeLookup, prorateByMonth} from './pay-plan.ts'
 import {type PayerUpdate, parseSentOrderIds} from './payer-updates.ts'
 
 const t = translator('th')
@@ -28,7 +28,7 @@ const t = translator('th')
 export const givesSpecialPay = ({kind, correctsOrderId, terms}: OrderTable): boolean =>
   kind === 'special-pay' || (correctsOrderId !== null && !terms)
 
-export async function issuedResults(db: Reader, orders: readonly OrderTable[], officialId?: string) {
+export async function loadIssuedSalaryLookup(db: Reader, orders: readonly OrderTable[], officialId?: string) {
   const issued = new Map(
     orders
       .filter((order) => isSalaryOrderIssued(order) || order.state === 'cancelled')
@@ -51,7 +51,7 @@ export async function issuedResults(db: Reader, orders: readonly OrderTable[], o
   }
 }
 
-export type IssuedSalaryResult = ReturnType<Awaited<ReturnType<typeof issuedResults>>>
+export type IssuedSalaryResult = ReturnType<Awaited<ReturnType<typeof loadIssuedSalaryLookup>>>
 type IssuedLine = IssuedSalaryResult['lines'][number]
 
 function lastDayOwed(order: OrderTable): Day {
@@ -74,7 +74,7 @@ export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, offi
     const {id, officialId, order, specialPay} = line
     const before = earlier.findLast((each) => each.id < id && givesSpecialPay(each.order))?.specialPay ?? 0
     const special = givesSpecialPay(order) ? specialPay - before : 0
-    const salaryOn = payChangeByOrderLine(rows.get(officialId) ?? [], id, isUndone)
+    const salaryOn = createPayChangeLookup(rows.get(officialId) ?? [], id, isUndone)
     return prorateByMonth(round.effectiveOn, until, (day) =>
       isPaid(officialId, day) ? (isUndone ? -1 : 1) * (salaryOn(day) + (day <= paidUntil ? special : 0)) : 0,
     )
@@ -122,7 +122,7 @@ type OrderArrears = {order: OrderTable; months: MonthAmount[]; arrearsBefore: Mo
 export function arrearsTexts({order, months, arrearsBefore}: OrderArrears): string[] {
   const values = {
     number: formatOrderNumber(order) ?? '',
-    total: arrearsText(sumMonthlyAmounts(months)),
+    total: formatArrears(sumMonthlyAmounts(months)),
     months: formatMonthlyArrears(months),
   }
   return [

@@ -2,19 +2,19 @@
 // the list for the paying office.
 
 import {type Deps, translator} from '#core'
-import type {WrittenCell} from '#lib/sheets'
-import {formatOrderNumber, formatPositionLevel, readableNationalId, sumMonthlyAmounts} from '#modules/personnel'
+import type {ExportCellValue} from '#lib/sheets'
+import {formatOrderNumber, formatPositionLevel, sumMonthlyAmounts, tryDecryptNationalId} from '#modules/personnel'
 import type {Sheet} from '#services/lists'
 import {addDays, fullName} from '#thai'
 import type {Increase} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
 import {linesOfRound} from '../line/line.store.ts'
-import {resolveLineFacts} from '../line/line.ts'
+import {mergeSalaryEligibilityData} from '../line/line.ts'
 import {increaseAtPercent, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
 import {listRoundPools, ordersOfRound} from '../round/round.store.ts'
 import {roundName, salaryRoundDates} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {arrearsTexts, issuedResults, loadOrderArrears} from './issued.ts'
+import {arrearsTexts, loadIssuedSalaryLookup, loadOrderArrears} from './issued.ts'
 import {formatLineRemark, isOrderedByProvince} from './order.ts'
 import {findNextSalary} from './pay-plan.ts'
 import {listPayerUpdates, parseSentOrderIds} from './payer-updates.ts'
@@ -37,7 +37,7 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
     (await listRoundPools(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...parsePoolTerms(pool)}]),
   )
   const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
-  const issuedTo = await issuedResults(deps.db, [...orders.values()])
+  const issuedTo = await loadIssuedSalaryLookup(deps.db, [...orders.values()])
   const all = (await linesOfRound(deps.db, round.id)).filter((line) => !poolId || line.poolId === poolId)
   // Once any order has been issued, only issued results are exported.
   const isOut = forPayer || round.orderedOn !== null
@@ -96,7 +96,7 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
       unsent: amounts,
       cancellations,
       round,
-      now: resolveLineFacts(line, round),
+      now: mergeSalaryEligibilityData(line, round),
       pool: pool?.name ?? '',
       order,
     }
@@ -107,7 +107,7 @@ type Row = Awaited<ReturnType<typeof loadExportRows>>[number]
 
 const buildColumns = ({keys}: Deps) =>
   ({
-    nationalId: ({line}) => readableNationalId(keys, line),
+    nationalId: ({line}) => tryDecryptNationalId(keys, line),
     name: ({line}) => fullName(line),
     positionNumber: ({now}) => now.positionNumber,
     post: ({now}) => now.positionTitle,
@@ -142,7 +142,7 @@ const buildColumns = ({keys}: Deps) =>
     arrears: ({unsent}) =>
       decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? months : [])))),
     arrearsByMonth: ({unsent}) => unsent.flatMap(arrearsTexts).join(' ') || null,
-  }) satisfies Record<string, (row: Row) => WrittenCell>
+  }) satisfies Record<string, (row: Row) => ExportCellValue>
 
 type Column = keyof ReturnType<typeof buildColumns>
 
@@ -152,7 +152,7 @@ const extraPayerColumns: Column[] = ['agency', 'specialOrder', 'specialUntil', '
 const summedColumns: Column[] = ['salary', 'raised', 'salaryAfter', 'specialPay', 'backPay', 'arrears']
 const wideColumns: Column[] = ['name', 'post', 'pool', 'payer', 'remark', 'agency', 'arrearsByMonth']
 
-function totalsRow(names: Column[], rows: WrittenCell[][]): WrittenCell[] {
+function totalsRow(names: Column[], rows: ExportCellValue[][]): ExportCellValue[] {
   const total = (at: number) => decimal(rows.reduce((sum, row) => sum + Math.round(Number(row[at]) * 100), 0))
   const label = t('salaryRound.list.total', {count: rows.length})
   return names.map((name, at) => (summedColumns.includes(name) ? total(at) : name === 'name' ? label : null))
@@ -163,7 +163,7 @@ function totalsRow(names: Column[], rows: WrittenCell[][]): WrittenCell[] {
  * department, and ends with totals. Unless `everybody` is set, the payer's list omits officials whose orders were all
  * in an earlier list.
  */
-export async function roundSheet(
+export async function buildSalaryExportSheet(
   deps: Deps,
   round: SalaryRoundTable,
   list: 'dpis' | 'payer',

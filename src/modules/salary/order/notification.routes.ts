@@ -2,9 +2,9 @@
 // steps, and each may be left for later.
 import type {Deps} from '#core'
 import {loadAppraisalRoundsEndingOn, publishHonours} from '#modules/performance'
-import {draftCallout, originalFields} from '#services/documents'
+import {buildDraftLinksNotice, originalFields} from '#services/documents'
 import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {countUnsentLetters} from '../line/line.store.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
 import {publicationPath, roundCrumbs, roundPath, salaryRoundDates} from '../round/round.ts'
@@ -45,18 +45,18 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
       ...(sentToPayerOn ? {sentToPayerOn: null} : {}),
     }),
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : draftCallout(t, salaryPublication.name, id, publicationPath(id)),
+      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, publicationPath(id)),
     }),
     check: (input, {orderedOn}) => [
-      ...(dateFields.every((name) => input[name] === null) ? [problemAt('', 'salaryRound.problem.noDate')] : []),
+      ...(dateFields.every((name) => input[name] === null) ? [buildFieldError('', 'salaryRound.problem.noDate')] : []),
       ...((input.number || input.scan) && input.publishedOn === null
-        ? [problemAt('publishedOn', 'form.required')]
+        ? [buildFieldError('publishedOn', 'form.required')]
         : []),
       ...dateFields.flatMap((name) => {
         const day = input[name]
-        if (day && day > deps.clock.today()) return [problemAt(name, 'salaryRound.problem.notYet')]
+        if (day && day > deps.clock.today()) return [buildFieldError(name, 'salaryRound.problem.notYet')]
         return day && orderedOn && day < orderedOn
-          ? [problemAt(name, 'salaryRound.problem.tooEarly', {day: orderedOn})]
+          ? [buildFieldError(name, 'salaryRound.problem.tooEarly', {day: orderedOn})]
           : []
       }),
     ],

@@ -2,10 +2,16 @@
 
 import {can, type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
-import {draftCallout, originalFields, showIssuedDocument, showWithSignedCopies, signerNote} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  originalFields,
+  showIssuedDocument,
+  showWithSignedCopies,
+  signerNote,
+} from '#services/documents'
 import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, parseQueryParams, type Routes, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {amendmentWarnings, buildSalaryLetters, editableSalaryLetters} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
 import {distinctOrderDates, issuedLetters, linesOfRound} from '../line/line.store.ts'
@@ -14,7 +20,7 @@ import {assertSalaryRoundOpen, recordScreening} from '../round/round.actions.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
 import {isEmployeeRound, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {roundSheet} from './lists.ts'
+import {buildSalaryExportSheet} from './lists.ts'
 import {
   assertPayerListAvailable,
   assertRoundOrdered,
@@ -24,8 +30,8 @@ import {
 } from './notification.actions.ts'
 import {notificationRoutes} from './notification.routes.ts'
 import {salaryPublication} from './publication.paper.ts'
-import {salaryRounds} from './salary-rounds.ts'
-import {reopenRound, settleRound} from './settle.actions.ts'
+import {salaryRoundOperations} from './salary-rounds.ts'
+import {draftSalaryRoundOrders, reopenRound} from './settle.actions.ts'
 
 const roundRoute = roundPath(':id')
 
@@ -49,19 +55,19 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
         : {}),
     }),
     check: ({screenedOn, screening}) => [
-      ...(screening && screenedOn === null ? [problemAt('screenedOn', 'form.required')] : []),
-      ...(screenedOn && screening === null ? [problemAt('screening', 'form.required')] : []),
+      ...(screening && screenedOn === null ? [buildFieldError('screenedOn', 'form.required')] : []),
+      ...(screenedOn && screening === null ? [buildFieldError('screening', 'form.required')] : []),
     ],
     suggest: (round) => ({cites: isEmployeeRound(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
     questions: async (round, {screenedOn}) => [
       ...(!screenedOn && (await hasChangedSinceScreening(deps, round))
         ? [{key: 'salaryRound.changedSinceScreening'}]
         : []),
-      ...(await salaryRounds.questions(deps.db, round.id)),
+      ...(await salaryRoundOperations.questions(deps.db, round.id)),
     ],
     async run(tx, {id}, {cites, funding, screenedOn, screening}) {
       if (screenedOn && screening) await recordScreening(tx, deps, id, {screenedOn, screening}, null)
-      await settleRound(tx, deps, id, cites, funding)
+      await draftSalaryRoundOrders(tx, deps, id, cites, funding)
     },
   })
   form('reopen', {
@@ -75,7 +81,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertRoundOrdered,
     fields: {publishedOn: field.actDay(), ...originalFields},
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : draftCallout(t, salaryPublication.name, id, publicationPath(id)),
+      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, publicationPath(id)),
     }),
     values: ({publishedOn}) => ({publishedOn: publishedOn ?? today()}),
     run: (tx, {id}, {publishedOn, ...original}) => publishRates(tx, deps, id, publishedOn, original),
@@ -108,7 +114,11 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       if (list === 'payer') assertPayerListAvailable(round)
       const pool = (await listRoundPools(deps.db, round.id)).find(({id}) => id === parseQueryParams(ctx).pool)
       if (parseQueryParams(ctx).pool && !pool) throw notFound()
-      await sendSheet(ctx, deps, await roundSheet(deps, round, list, pool, parseQueryParams(ctx).everybody === 'yes'))
+      await sendSheet(
+        ctx,
+        deps,
+        await buildSalaryExportSheet(deps, round, list, pool, parseQueryParams(ctx).everybody === 'yes'),
+      )
     })
   router.get(`${roundRoute}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
   router.get(publicationPath(':id'), (ctx) => printPublication(ctx, deps))

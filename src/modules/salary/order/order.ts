@@ -5,21 +5,21 @@ import type {IncreaseFigures} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import type {Increase} from '../increase.ts'
 import type {NamedSalaryLine} from '../line/line.store.ts'
-import {parseLineReasons, parseLineRecords, resolveLineFacts} from '../line/line.ts'
+import {mergeSalaryEligibilityData, parseLineReasons, parseLineRecords} from '../line/line.ts'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {isRetiringDay, type PayPlan, type PayRow} from './pay-plan.ts'
+import {isRetiringDay, type PayRow, type SalaryTimeline} from './pay-plan.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
-export type SalaryResult = PayPlan & {line: NamedSalaryLine; increase: Increase; rows: readonly PayRow[]}
+export type SalaryResult = SalaryTimeline & {line: NamedSalaryLine; increase: Increase; rows: readonly PayRow[]}
 
 /**
  * Returns the message key that explains why the province does not order an official's increase, or an empty list if it
  * does.
  */
-export function exclusionKeys(line: SalaryLineTable): string[] {
+export function listExclusionReasonMessageKeys(line: SalaryLineTable): string[] {
   if (line.verdict === 'left') return ['salaryLine.leftBefore']
   if (line.verdict !== 'elsewhere') return []
   return [parseLineRecords(line).servedElsewhere ? 'salaryLine.servedElsewhere' : 'salaryLine.verdict.elsewhere']
@@ -28,7 +28,7 @@ export function exclusionKeys(line: SalaryLineTable): string[] {
 export const formatLineRemark = (line: SalaryLineTable): string =>
   [
     ...(line.verdict === 'not-eligible' ? parseLineReasons(line).map((reason) => t(`salaryLine.fails.${reason}`)) : []),
-    ...exclusionKeys(line).map((key) => t(key)),
+    ...listExclusionReasonMessageKeys(line).map((key) => t(key)),
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
 
@@ -36,7 +36,7 @@ export const formatLineRemark = (line: SalaryLineTable): string =>
  * Describes the later salaries in an official's file that an increase affects. A lower salary may be a confidential
  * penalty, so its amount is omitted from signed documents (`isSigned`).
  */
-export function laterPayTexts({line, increase, steps}: SalaryResult, isSigned = false): string[] {
+export function describeEffectOnLaterSalaries({line, increase, steps}: SalaryResult, isSigned = false): string[] {
   const salary = (line.salary ?? 0) + increase.raised
   return steps.flatMap(({validFrom: day, filed: paid, due, other}, at) => {
     if (other !== 'decides')
@@ -58,13 +58,13 @@ export function figuresOfResult(round: SalaryRoundTable, result: SalaryResult): 
   return {
     ceiling: line.ceiling,
     base: line.base,
-    score: resolveLineFacts(line, round).score,
+    score: mergeSalaryEligibilityData(line, round).score,
     grade: line.grade,
     ...increase,
     remark: [
       none,
       formatLineRemark(line),
-      ...laterPayTexts(result, true),
+      ...describeEffectOnLaterSalaries(result, true),
       ends,
       line.retires && increase.raised > 0 && t('salaryLine.forPension'),
     ]

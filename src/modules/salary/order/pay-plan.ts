@@ -58,7 +58,7 @@ type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other:
  * Calculates an official's recorded, paid and correct salary for each period from the date of an increase. The periods
  * end at the returned `nextOn`, the date on which a later round's increase takes effect.
  */
-export function buildPayPlan(all: readonly PayRow[], roundId: string, from: Day, salary: number) {
+export function buildSalaryTimeline(all: readonly PayRow[], roundId: string, from: Day, salary: number) {
   const rows = all.filter(isValid)
   const paid = paidRows(all).filter(isValid)
   const later = rows.filter(({validFrom}) => (validFrom ?? '') > from)
@@ -82,7 +82,7 @@ export function buildPayPlan(all: readonly PayRow[], roundId: string, from: Day,
   return {steps, nextOn}
 }
 
-export type PayPlan = ReturnType<typeof buildPayPlan>
+export type SalaryTimeline = ReturnType<typeof buildSalaryTimeline>
 
 /** Sums a difference in monthly pay for each month, prorated by day. Months with no difference are omitted. */
 export function prorateByMonth(from: Day, until: Day, differenceOn: (day: Day) => number): MonthAmount[] {
@@ -132,7 +132,7 @@ export function calculateEarlierArrears(all: readonly PayRow[], roundId: string,
  * Returns a function that gives, for any date, how much an order entry changed the monthly pay. It uses the rows known
  * when the entry was applied or, with `atEnd`, when it was cancelled.
  */
-export function payChangeByOrderLine(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
+export function createPayChangeLookup(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
   const at = all.find(({id}) => id === lineId)?.[atEnd ? 'supersededAt' : 'recordedAt'] ?? ''
   const isOwn = (row: PayRow) => (row.lineId ?? row.id) === lineId
   const wasKnown = ({id, lineId: of, recordedAt = '', supersededAt}: PayRow) =>

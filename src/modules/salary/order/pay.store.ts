@@ -5,8 +5,8 @@ import {
   type IncreaseFigures,
   leftService,
   parseIncreaseFigures,
-  salariesWithSource,
-  suspended,
+  selectSalariesWithSourceOrder,
+  suspendedStatus,
 } from '#modules/personnel'
 import type {Day} from '#thai'
 import {findRowValidOn} from './pay-plan.ts'
@@ -26,7 +26,9 @@ export async function loadPayRows(db: Reader, ids: string[], from: Day) {
       .where('validFrom', '>=', from),
   )
   const people = new Set(later.map(({officialId}) => officialId))
-  return byOfficial(await readInBatches(people, (batch) => salariesWithSource(db).where('pay.officialId', 'in', batch)))
+  return byOfficial(
+    await readInBatches(people, (batch) => selectSalariesWithSourceOrder(db).where('pay.officialId', 'in', batch)),
+  )
 }
 
 /**
@@ -47,7 +49,7 @@ export async function loadPayrollStatus(db: Reader, ids: string[]) {
   const statuses = byOfficial(rows)
   function isPaid(officialId: string, day: Day): boolean {
     const {status, retiresOn = null} = findRowValidOn(statuses.get(officialId), day) ?? {}
-    return status !== leftService && status !== suspended && (retiresOn === null || day < retiresOn)
+    return status !== leftService && status !== suspendedStatus && (retiresOn === null || day < retiresOn)
   }
   function exitOf(officialId: string): Message | null {
     const last = statuses.get(officialId)?.at(-1)

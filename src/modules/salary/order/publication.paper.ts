@@ -4,7 +4,12 @@ import {type Reader, translator} from '#core'
 import {listAppraisedOfficialIds, loadAppraisalRoundsEndingOn, publishedGrades} from '#modules/performance'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {type DocumentBlock, documentCell, findOfficeHolderOn, numericCell, textBlock} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, toDocumentView, unarchivedDocumentsQuery} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  toDocumentView,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import {formatDay, fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
 import {linesOfRound} from '../line/line.store.ts'
@@ -91,7 +96,7 @@ export const salaryPublication: DocumentTemplate = {
         ...percents.map(numericCell),
       ]),
     }
-    const {document, wording} = shippedBody({
+    const {document, wording} = buildBodyFromStandardWording({
       kind: 'salary-percentages',
       unitId: round.unitId,
       shipped: defaultWording,

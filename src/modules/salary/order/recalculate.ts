@@ -14,12 +14,18 @@ import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {increaseEffectiveDate, type SalaryResult} from './order.ts'
 import {loadPayRows, loadPayrollStatus, type PlannedSalaries} from './pay.store.ts'
-import {buildPayPlan, calculateEarlierArrears, findRowValidOn, isRetiringDay, prorateByMonth} from './pay-plan.ts'
+import {
+  buildSalaryTimeline,
+  calculateEarlierArrears,
+  findRowValidOn,
+  isRetiringDay,
+  prorateByMonth,
+} from './pay-plan.ts'
 
 /**
  * Adds to each result the official's salary history, and the salaries that are due in each period after the increase.
  */
-export async function addPayPlans<Each extends {line: NamedSalaryLine; increase: Increase}>(
+export async function addSalaryTimelines<Each extends {line: NamedSalaryLine; increase: Increase}>(
   db: Reader,
   round: SalaryRoundTable,
   results: readonly Each[],
@@ -36,7 +42,7 @@ export async function addPayPlans<Each extends {line: NamedSalaryLine; increase:
     return {
       ...each,
       rows,
-      ...buildPayPlan(rows, round.id, increaseEffectiveDate(round, line), (line.salary ?? 0) + increase.raised),
+      ...buildSalaryTimeline(rows, round.id, increaseEffectiveDate(round, line), (line.salary ?? 0) + increase.raised),
     }
   })
 }
@@ -112,7 +118,7 @@ export async function recalculateSalaryLines(
     const increase = stays ? orderedIncrease(was) : increaseAtPercent(line, percent ?? 0, law)
     return {was, line, increase, stays, lacksRate: percent === undefined}
   })
-  return addPayPlans(db, round, results)
+  return addSalaryTimelines(db, round, results)
 }
 
 export type RecalculatedResult = Awaited<ReturnType<typeof recalculateSalaryLines>>[number]

@@ -9,13 +9,13 @@ import {
   listPendingOrderedDepartures,
   type OrderTable,
   parseIncreaseTerms,
-  type SalaryRounds,
+  type SalaryRoundHooks,
 } from '#modules/personnel'
 import {fullName} from '#thai'
 import {redraftAmendments} from '../amendment/amendment.actions.ts'
 import {selectLinesToAmend} from '../amendment/amendment.store.ts'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
-import {linesOfPeople} from '../line/line.store.ts'
+import {listSalaryLinesOfOfficials} from '../line/line.store.ts'
 import {parseLineRecords} from '../line/line.ts'
 import {describeLineDifferences, formatChangedLineValues} from '../round/changes.page.ts'
 import {
@@ -63,7 +63,7 @@ type OutdatedOrderNote = {orderId: string; message: Message}
 
 async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
   const named = await listSalaryOrderEntries(db, orders)
-  const editions = await linesOfPeople(
+  const editions = await listSalaryLinesOfOfficials(
     db,
     round.id,
     named.map(({officialId}) => officialId),
@@ -131,11 +131,11 @@ async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]
   return found
 }
 
-export const salaryRounds: SalaryRounds = {
+export const salaryRoundOperations: SalaryRoundHooks = {
   amendmentLinks,
 
   async followsTable(db, roundId, officialId) {
-    const editions = await linesOfPeople(db, roundId, [officialId])
+    const editions = await listSalaryLinesOfOfficials(db, roundId, [officialId])
     return editions.length > 0 && editions.every(({ownPercent}) => ownPercent === null)
   },
 

@@ -10,12 +10,12 @@ import {findRoundChanges} from '../round/changes.ts'
 import {hashRoundFigures} from '../round/read-round.ts'
 import {lockOpenSalaryRound, refreshLinesFromRecords} from '../round/round.actions.ts'
 import {listRoundPools, ordersOfRound, roundsOfOrders, salaryRoundEntity} from '../round/round.store.ts'
-import {recheckJob, roundPath, salaryRoundDates} from '../round/round.ts'
+import {roundPath, salaryRecheckJobName, salaryRoundDates} from '../round/round.ts'
 import type {LineState, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {orderDrafter, type SalaryOrderHeading} from './draft.actions.ts'
+import {createSalaryOrderDrafter, type SalaryOrderHeading} from './draft.actions.ts'
 import {isOrderAbandoned, isOrderedByProvince, isSalaryOrderIssued, screeningText} from './order.ts'
 import {listPayerUpdates, type PayerUpdate} from './payer-updates.ts'
-import {addPayPlans} from './recalculate.ts'
+import {addSalaryTimelines} from './recalculate.ts'
 
 const t = translator('th')
 
@@ -71,12 +71,12 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderH
   const screenedFigures = round.screenedFigures ?? figures
   const isAsScreened = screenedFigures === figures
   const screening = `${screeningText(round)}${isAsScreened ? '' : ` ${t('salaryRound.changedSinceScreening')}`}`
-  const draft = await orderDrafter(tx, round)
+  const draft = await createSalaryOrderDrafter(tx, round)
   const changes: [SalaryLineTable, Partial<SalaryLineTable>][] = []
   for (const {pool, budget, used, results: own} of pools) {
     const terms = {budget, used, screening, funding, arrearsUntil: null, waitsFor: []}
     const common = {pool, heading, terms, correctsOrderId: null}
-    const all = await addPayPlans(tx.db, round, own)
+    const all = await addSalaryTimelines(tx.db, round, own)
     for (const retires of [0, 1]) {
       const results = all.filter(({line}) => line.retires === retires)
       if (results.length === 0) continue
@@ -101,7 +101,13 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderH
  * Drafts the orders for a round's open results.
  * @throws Refusal invalid with every problem that prevents drafting
  */
-export async function settleRound(tx: Tx, deps: Deps, id: string, cites: string, funding: string | null = null) {
+export async function draftSalaryRoundOrders(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  cites: string,
+  funding: string | null = null,
+) {
   const problems = await draftOrders(tx, deps, id, {cites}, funding)
   if (problems.length > 0) throw invalid(problems)
 }
@@ -242,5 +248,6 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
   if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)
     await salaryRoundEntity.change(tx, round, {orderedOn, sentToPayerOn, sentOrders, state}, 'followed')
   // Somebody may have moved in while the orders waited for their signature.
-  if (state === 'ordered' && round.state === 'settled') await scheduleJob(tx.db, {kind: recheckJob, slot: recheckJob})
+  if (state === 'ordered' && round.state === 'settled')
+    await scheduleJob(tx.db, {kind: salaryRecheckJobName, slot: salaryRecheckJobName})
 }

@@ -19,9 +19,12 @@ import {
  * An individual percentage that overrides the percentage for the official's rating. A null `ownPercent` removes the
  * override.
  */
-export type OwnPercent = {id: string; ownPercent: number | null; remark: string | null}
+export type IndividualPercentOverride = {id: string; ownPercent: number | null; remark: string | null}
 
-export const applyOwnPercent = (all: readonly LineFigures[], own: OwnPercent | null): readonly LineFigures[] =>
+export const applyIndividualPercentOverride = (
+  all: readonly LineFigures[],
+  own: IndividualPercentOverride | null,
+): readonly LineFigures[] =>
   own ? all.map((line) => (line.id === own.id ? {...line, ownPercent: own.ownPercent} : line)) : all
 
 /** @throws Refusal invalid if the pool's increases exceed its budget */
@@ -33,7 +36,13 @@ const isInOrder = ({percent}: LineFigures) => percent !== null
 
 type PoolRef = {roundId: string; id: string; version: number}
 
-export async function setPoolRates(tx: Tx, deps: Deps, which: PoolRef, terms: PoolTerms, own: OwnPercent | null) {
+export async function setPoolRates(
+  tx: Tx,
+  deps: Deps,
+  which: PoolRef,
+  terms: PoolTerms,
+  own: IndividualPercentOverride | null,
+) {
   const {roundId, id, version} = which
   const round = await lockOpenSalaryRound(tx, roundId)
   const pool = await salaryPools.locked(tx, id, version, {roundId})
@@ -42,7 +51,9 @@ export async function setPoolRates(tx: Tx, deps: Deps, which: PoolRef, terms: Po
   const isTouched = (line: LineFigures) =>
     line.id === own?.id || (line.verdict === 'eligible' && terms.rates[rateCellKey(line)] !== rates[rateCellKey(line)])
   if (all.some((line) => isInOrder(line) && isTouched(line))) throw conflict('salaryPool.problem.inOrder')
-  assertWithinBudget(calculatePoolTotals(applyOwnPercent(all, own), terms, await loadSalaryLaw(deps, tx.db, round)))
+  assertWithinBudget(
+    calculatePoolTotals(applyIndividualPercentOverride(all, own), terms, await loadSalaryLaw(deps, tx.db, round)),
+  )
   const changes = {reservePercent: terms.reservePercent, rates: JSON.stringify(terms.rates)}
   await salaryPools.change(tx, pool, changes, 'rates-set', {unitId: round.unitId})
   if (!own) return

@@ -6,12 +6,12 @@ import {formatBaht, fullName} from '#thai'
 import {buildPager, type FormModel, type PageReader, pageHead, withQuery} from '#web'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
 import type {SalaryLaw} from '../law.ts'
-import {reasonTexts, verdictBadge} from '../line/calculation-steps.ts'
+import {describeEligibilityReasons, verdictBadge} from '../line/calculation-steps.ts'
 import type {LineFigures, NamedSalaryLine} from '../line/line.store.ts'
 import {parseLineRecords} from '../line/line.ts'
 import {parseRoundGrades, poolPath, roundCrumbs, roundPath, salaryLinePath} from '../round/round.ts'
 import {type EligibilityVerdict, eligibilityVerdicts, type SalaryPoolTable, type SalaryRoundTable} from '../tables.ts'
-import {applyOwnPercent, type OwnPercent} from './pool.actions.ts'
+import {applyIndividualPercentOverride, type IndividualPercentOverride} from './pool.actions.ts'
 import {
   calculatePoolTotals,
   increaseOfLine,
@@ -73,7 +73,11 @@ export function budgetTiles(
   ]
 }
 
-export type RateTrial = {terms: PoolTerms; own: OwnPercent | null; state: 'saved' | 'tried' | 'unreadable'}
+export type IncreaseRatePreview = {
+  terms: PoolTerms
+  own: IndividualPercentOverride | null
+  state: 'saved' | 'tried' | 'unreadable'
+}
 export type PoolLinesPage = {q: string; verdict: EligibilityVerdict | null; from: number; rows: NamedSalaryLine[]}
 
 function ceilingRemarks({figures}: PoolPageData): Message[] {
@@ -85,7 +89,7 @@ function ceilingRemarks({figures}: PoolPageData): Message[] {
  * Lists the warnings to confirm before percentages are saved. Unchanged percentages were confirmed earlier, and are
  * skipped.
  */
-export function rateQuestions(pool: PoolPageData, {terms, own}: RateTrial): Message[] {
+export function listIncreaseRateWarnings(pool: PoolPageData, {terms, own}: IncreaseRatePreview): Message[] {
   const {cells, person, round} = pool
   const saved = parsePoolTerms(pool).rates
   const fromOf = (grade: string | null) => parseRoundGrades(round).find((each) => each.grade === grade)?.from ?? 0
@@ -110,14 +114,14 @@ export function rateQuestions(pool: PoolPageData, {terms, own}: RateTrial): Mess
 
 export function poolPage(
   pool: PoolPageData,
-  trial: RateTrial,
+  trial: IncreaseRatePreview,
   shown: PoolLinesPage,
   form: FormModel,
   {ability, t}: PageReader,
 ) {
   const {round, law, person, cells: levels} = pool
   const {terms, own} = trial
-  const {cells, ...totals} = calculatePoolTotals(applyOwnPercent(pool.figures, own), terms, law)
+  const {cells, ...totals} = calculatePoolTotals(applyIndividualPercentOverride(pool.figures, own), terms, law)
   const path = poolPath(round.id, pool.id)
   const canEdit = round.state === 'open' && can(ability, 'edit', 'SalaryRound', round)
   const {q, verdict, from, rows} = shown
@@ -141,7 +145,7 @@ export function poolPage(
         .join(' · '),
       verdict: line.verdict,
       badge: isEligible ? null : verdictBadge(line, t),
-      why: reasonTexts(line, t).join(' · '),
+      why: describeEligibilityReasons(line, t).join(' · '),
       grade: line.grade,
       salary: bahtOrNull(line.salary),
       percent: hundredthsText(percent),

@@ -1,7 +1,7 @@
 // A pool's form is tried out by GET, with its fields in the query, and saved by POST.
 import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {
   type Ctx,
   field,
@@ -13,7 +13,7 @@ import {
   type Routes,
   readPageOffset,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {hundredthsField} from '../hundredths-field.ts'
 import {hundredPercent, hundredthsText} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
@@ -21,16 +21,16 @@ import {findNamedSalaryLine, linesOfPool, loadLineFigures} from '../line/line.st
 import {listRoundPools, salaryRoundEntity} from '../round/round.store.ts'
 import {parseRoundGrades, poolPath} from '../round/round.ts'
 import {eligibilityVerdicts} from '../tables.ts'
-import {applyOwnPercent, setPoolRates} from './pool.actions.ts'
+import {applyIndividualPercentOverride, setPoolRates} from './pool.actions.ts'
 import {
+  type IncreaseRatePreview,
+  listIncreaseRateWarnings,
   listRateCells,
   type PoolPageData,
   poolPage,
   poolPageSize,
   type RateCell,
-  type RateTrial,
   rateFieldName,
-  rateQuestions,
 } from './pool.page.ts'
 import {parsePoolTerms, proposeRates, rateCellKey} from './pool.ts'
 
@@ -60,7 +60,7 @@ const adaptFieldsToPool = (pool: PoolPageData) => ({
   ...(pool.person ? {ownPercent: hundredthsField(pool.law.most, {help: true})} : {ownPercent: null, remark: null}),
 })
 
-function inputToTrial({person}: PoolPageData, input: Input<typeof fields>): RateTrial {
+function inputToTrial({person}: PoolPageData, input: Input<typeof fields>): IncreaseRatePreview {
   const rates = Object.fromEntries(input.rates.flatMap(({key, percent}) => (percent === null ? [] : [[key, percent]])))
   const own = person && {id: person.id, ownPercent: input.ownPercent, remark: input.remark}
   return {terms: {rates, reservePercent: input.reservePercent ?? 0}, own, state: 'tried'}
@@ -70,8 +70,8 @@ function inputToTrial({person}: PoolPageData, input: Input<typeof fields>): Rate
  * Returns the percentages to preview: the typed values, the highest values within budget if `try` is 'propose', or else
  * the saved values.
  */
-function resolveTrial(pool: PoolPageData, typed: Record<string, unknown> | null): RateTrial {
-  const saved: RateTrial = {terms: parsePoolTerms(pool), own: null, state: 'saved'}
+function resolveTrial(pool: PoolPageData, typed: Record<string, unknown> | null): IncreaseRatePreview {
+  const saved: IncreaseRatePreview = {terms: parsePoolTerms(pool), own: null, state: 'saved'}
   if (typed === null || pool.round.state !== 'open') return saved
   try {
     const present = Object.entries({...fields, ...adaptFieldsToPool(pool)}).filter(([, each]) => each !== null)
@@ -80,7 +80,7 @@ function resolveTrial(pool: PoolPageData, typed: Record<string, unknown> | null)
     const {figures, round, law} = pool
     const rates = proposeRates({
       ...tried.terms,
-      lines: applyOwnPercent(figures, tried.own),
+      lines: applyIndividualPercentOverride(figures, tried.own),
       grades: parseRoundGrades(round),
       law,
     })
@@ -91,14 +91,14 @@ function resolveTrial(pool: PoolPageData, typed: Record<string, unknown> | null)
   }
 }
 
-const typedRates = (pool: PoolPageData, {rates}: RateTrial['terms']) =>
+const typedRates = (pool: PoolPageData, {rates}: IncreaseRatePreview['terms']) =>
   Object.fromEntries(
     pool.cells
       .map(rateCellKey)
       .map((cell) => [rateFieldName(cell), rates[cell] === undefined ? '' : hundredthsText(rates[cell])]),
   )
 
-type LoadedPool = PoolPageData & {trial: RateTrial; typed: Record<string, string | undefined> | null}
+type LoadedPool = PoolPageData & {trial: IncreaseRatePreview; typed: Record<string, string | undefined> | null}
 
 async function loadPool(ctx: Ctx, deps: Deps): Promise<LoadedPool> {
   const {db} = deps
@@ -147,8 +147,8 @@ export function poolRoutes(router: Routes, deps: Deps): void {
       version: ({typed, version}) => Number(typed?.version) || version,
       requireVersion: true,
       check: ({ownPercent, remark}) =>
-        typeof ownPercent === 'number' && remark === null ? [problemAt('remark', 'salaryPool.problem.why')] : [],
-      questions: (pool, input) => rateQuestions(pool, inputToTrial(pool, input)),
+        typeof ownPercent === 'number' && remark === null ? [buildFieldError('remark', 'salaryPool.problem.why')] : [],
+      questions: (pool, input) => listIncreaseRateWarnings(pool, inputToTrial(pool, input)),
       view: 'salary/pool',
       async model(pool, {page}, ctx) {
         const {q: text = '', verdict: wanted} = parseQueryParams(ctx)
@@ -156,7 +156,7 @@ export function poolRoutes(router: Routes, deps: Deps): void {
         const verdict = eligibilityVerdicts.find((each) => each === wanted) ?? null
         const from = readPageOffset(ctx)
         const rows = await linesOfPool(deps.db, pool.id, {
-          text: searchText(q),
+          text: buildNormalisedSearchText(q),
           verdict,
           offset: from,
           limit: poolPageSize + 1,

@@ -37,7 +37,7 @@ async function readCurrentGrades(
  * Asks HR to confirm the rating bands and the minimum score for an increase before the first round for government
  * employees. These values have not been checked against a legal text.
  */
-export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId: string}) {
+export async function listFirstRoundConfirmations(deps: Deps, round: RoundKey & {unitId: string}) {
   if (await hasRoundForStaffKind(deps.db, round)) return []
   const grades = readJson<{grade: string; from: number}[]>(
     await readCurrentGrades(deps, deps.db, {...round, state: 'open', grades: ''}),

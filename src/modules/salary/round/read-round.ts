@@ -1,11 +1,16 @@
 import {hash} from 'node:crypto'
 import type {Deps, Reader} from '#core'
-import {parameterSourceLookup} from '#modules/compliance'
+import {createParameterSourceLookup} from '#modules/compliance'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {selectLinesToAmend} from '../amendment/amendment.store.ts'
 import {hundredthsText} from '../increase.ts'
 import {loadSalaryLaw, type SalaryLaw, salaryRuleParameters} from '../law.ts'
-import {awaitedOrders, countUnansweredByReasons, countUnsentLetters, loadLineFigures} from '../line/line.store.ts'
+import {
+  countUnansweredByReasons,
+  countUnsentLetters,
+  listPendingSalaryOrderIds,
+  loadLineFigures,
+} from '../line/line.store.ts'
 import {isOrderAbandoned} from '../order/order.ts'
 import {calculatePoolTotals, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
@@ -28,9 +33,9 @@ export async function readSalaryRound(deps: Deps, round: SalaryRoundTable) {
   const pools = await poolsWithTotals(db, round.id, law)
   const sum = (of: (totals: (typeof pools)[number]['totals']) => number) =>
     pools.reduce((all, {totals}) => all + of(totals), 0)
-  const sourceOf = await parameterSourceLookup(deps)
+  const sourceOf = await createParameterSourceLookup(deps)
   const orders = await ordersOfRound(db, round.id)
-  const awaited = await awaitedOrders(db, round.id)
+  const awaited = await listPendingSalaryOrderIds(db, round.id)
   return {
     round,
     toAmend: (await selectLinesToAmend(db).select('id').where('roundId', '=', round.id).execute()).length,

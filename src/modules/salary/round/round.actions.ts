@@ -1,6 +1,10 @@
 import {assertUnchanged, type Deps, hasChangedFields, type ReasonOnlyInput, type RecordedEvent, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {copyScreeningToAppraisalRounds, loadAppraisalRoundsEndingOn, screeningCommittees} from '#modules/performance'
+import {
+  copyScreeningToAppraisalRounds,
+  listScreeningCommittees,
+  loadAppraisalRoundsEndingOn,
+} from '#modules/performance'
 import {lockProvince} from '#modules/personnel'
 import type {Day} from '#thai'
 import {deleteSalaryLines, listRoundLineEditions, salaryLines, updateSalaryLines} from '../line/line.store.ts'
@@ -112,7 +116,7 @@ export async function setRoundConditions(tx: Tx, deps: Deps, id: string, input: 
   const round = await lockOpenSalaryRound(tx, id, version)
   const {committeeId} = input
   if (committeeId !== null && committeeId !== round.committeeId) {
-    const committees = await screeningCommittees(tx.db, tx.ability)
+    const committees = await listScreeningCommittees(tx.db, tx.ability)
     if (!committees.some((each) => each.id === committeeId)) throw invalidField('committeeId', 'form.choiceUnknown')
   }
   await salaryRoundEntity.change(tx, round, input)

@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {invalidField} from '#lib'
-import {screeningCommittees} from '#modules/performance'
+import {listScreeningCommittees} from '#modules/performance'
 import {listOfficialIdsAndNames} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
@@ -19,16 +19,16 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {hundredthsField} from '../hundredths-field.ts'
 import {hundredPercent} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
-import {maxSalaryScoreRows, scoresForm} from '../line/scores.ts'
+import {buildSalaryScoreImportLayout, maxSalaryScoreRows} from '../line/scores.ts'
 import {proposeRatesForAllPools} from '../pool/pool.actions.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {changesPage} from './changes.page.ts'
-import {findRoundChanges, firstRoundQuestions} from './changes.ts'
+import {findRoundChanges, listFirstRoundConfirmations} from './changes.ts'
 import {readSalaryRound} from './read-round.ts'
 import {
   assertSalaryRoundOpen,
@@ -102,7 +102,7 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
     }),
     async questions({id}, {round}) {
       const key = roundsThatCanBegin(deps.clock.today()).find((each) => roundOptionValue(each) === round)
-      return key && isEmployeeRound(key) ? firstRoundQuestions(deps, {...key, unitId: id}) : []
+      return key && isEmployeeRound(key) ? listFirstRoundConfirmations(deps, {...key, unitId: id}) : []
     },
     async run(tx, {id}, {round, postsDeclared, conductDeclared}) {
       const key = roundsThatCanBegin(tx.today).find((each) => roundOptionValue(each) === round)
@@ -151,7 +151,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     adapt: (round) => (isEmployeeRound(round) ? civilServantOnlyFields : {}),
     widgets: async (_round, _t, {state}) => ({
       committeeId: {
-        options: (await screeningCommittees(deps.db, state.caller.ability)).map(({id, name}) => ({
+        options: (await listScreeningCommittees(deps.db, state.caller.ability)).map(({id, name}) => ({
           value: id,
           label: name,
         })),
@@ -161,7 +161,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     check: ({limitsWrittenOn, leaveTimesLimit, lateTimesLimit}) =>
       limitsWrittenOn === null && typeof (leaveTimesLimit ?? lateTimesLimit) === 'number'
-        ? [problemAt('limitsWrittenOn', 'salaryRound.problem.limitsDay')]
+        ? [buildFieldError('limitsWrittenOn', 'salaryRound.problem.limitsDay')]
         : [],
     run(tx, {id}, input, {version}) {
       const declared = {postsDeclared: input.postsDeclared ? 1 : 0, conductDeclared: input.conductDeclared ? 1 : 0}
@@ -182,7 +182,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     })),
   })
   router.get(`${roundRoute}/scores/example.xlsx`, async (ctx) => {
-    const {columns, target} = scoresForm(await load(ctx))
+    const {columns, target} = buildSalaryScoreImportLayout(await load(ctx))
     const shown = columns.filter(({field}) => field !== 'surname')
     await sendExampleWorkbook(ctx, 'salaryRound.field.file', shown, undefined, target)
   })

@@ -117,7 +117,7 @@ export const unissuedOrders = (db: Reader) =>
  * Returns the first order of a salary round in each of the statuses `draft`, `proposed` and `approved`. Amendments are
  * ignored.
  */
-export const firstUnissuedOrders = (db: Reader, roundId: string) =>
+export const listFirstUnissuedOrderPerStatus = (db: Reader, roundId: string) =>
   db
     .selectFrom('personnelOrder')
     .selectAll()

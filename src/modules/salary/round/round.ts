@@ -10,7 +10,7 @@ export const poolPath = (roundId: string, id: string): string => `${roundPath(ro
 export const salaryLinePath = (id: string): string => `${roundsPath}/results/${id}`
 export const publicationPath = (id: string): string => `${roundPath(id)}/publication/print`
 export const amendmentsPath = `${roundsPath}/amendments`
-export const recheckJob = 'salary.recheck'
+export const salaryRecheckJobName = 'salary.recheck'
 export const salaryTablesPath = `${roundsPath}/tables`
 
 export const civilServantStaffKind = 'ข้าราชการ'

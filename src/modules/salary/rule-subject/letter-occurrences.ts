@@ -10,7 +10,7 @@ export const notificationRule = 'civil-service/pay-rise-results-told'
  * Builds one instance of the duty to send salary letters for each date on which orders were issued. The result is as of
  * the date `on`, so letters sent after that date are treated as not yet sent.
  */
-export function letterOccurrences(letters: readonly IssuedLetter[], on: Day | null): Occurrence[] {
+export function listSalaryLetterObligations(letters: readonly IssuedLetter[], on: Day | null): Occurrence[] {
   const nextLetter = new Map<string, Day | null>()
   const sendingDates = new Map<Day | null, (Day | null)[]>()
   for (const {officialId, orderedOn, letterSentOn} of letters.toReversed()) {

@@ -1,7 +1,7 @@
 // Finds the forms that resolve the results of the salary rules.
 
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {findNextOrderIssuingForm, orderPath} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
@@ -23,11 +23,11 @@ import type {SalaryRoundTable} from '../tables.ts'
  * Finds the form that resolves a salary line's compliance result: the amendment form or, if an order is already
  * drafted, the page that updates or issues that order.
  */
-export async function salaryLineResolvingForm(
+export async function findFormToFixSalaryLineBreach(
   id: string,
   _fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, caller} = context
   const line = await deps.db
     .selectFrom('salaryLine as line')
@@ -60,8 +60,8 @@ export async function salaryLineResolvingForm(
 async function budgetForm(
   round: SalaryRoundTable,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps} = context
   const pools = await poolsWithTotals(deps.db, round.id, await loadSalaryLaw(deps, deps.db, round))
   const [pool] = pools
@@ -77,21 +77,21 @@ async function budgetForm(
     .orderBy('percent', 'desc')
     .orderBy('id')
     .executeTakeFirst()
-  if (line) return salaryLineResolvingForm(line.id, fact, context)
+  if (line) return findFormToFixSalaryLineBreach(line.id, fact, context)
   return pool && round.state === 'open' ? poolPath(round.id, pool.id) : `${roundPath(round.id)}/reopening`
 }
 
-export async function salaryRoundResolvingForm(
+export async function findFormToFixSalaryRoundBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, occurrence} = context
   const path = roundPath(id)
   const round = await roundById(deps.db, id)
   if (!round) return null
   if (fact === 'budgetPercentUsed') return budgetForm(round, fact, context)
-  if (!round.orderedOn) return orderingForm(round, context)
+  if (!round.orderedOn) return findFormToFixSalaryOrderBreach(round, context)
   const letters = `${path}/letters?ordersOf=${occurrence || round.orderedOn}`
   if (occurrence || fact !== 'resultsPublishedOn') return letters
   if (round.publishedOn === null) return `${path}/publication`
@@ -107,10 +107,10 @@ export async function salaryRoundResolvingForm(
 }
 
 /** Returns the next step towards the first order of a round. No form changes the date of an issued order. */
-export async function orderingForm(
+export async function findFormToFixSalaryOrderBreach(
   {staffKind, effectiveOn}: RoundKey,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, unitId} = context
   const rows = await deps.db
     .selectFrom('salaryRound as round')

@@ -10,10 +10,10 @@ import {
 import type {Facts, RuleRecord} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {type Day, fullName} from '#thai'
-import {findOfficialsToRecheck, mayChangeResults} from '../amendment/amendment.store.ts'
+import {findOfficialsToRecheck, mayEventAffectSalaryResults} from '../amendment/amendment.store.ts'
 import {loadSalaryLaw} from '../law.ts'
 import {countUnsentLetters, issuedLetters, type NamedSalaryLine, selectLinesWithNames} from '../line/line.store.ts'
-import {conditionFacts, resolveLineFacts} from '../line/line.ts'
+import {mergeSalaryEligibilityData, toEligibilityRuleFacts} from '../line/line.ts'
 import {isOrderedByProvince} from '../order/order.ts'
 import {readCurrentRecords} from '../order/recalculate.ts'
 import {orderedIncrease} from '../pool/pool.ts'
@@ -22,7 +22,7 @@ import {isEmployeeRound, roundName, salaryRoundDates} from '../round/round.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import {findSalaryBase, parseSalaryBases, type SalaryBases} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {letterOccurrences, notificationRule} from './letter-occurrences.ts'
+import {listSalaryLetterObligations, notificationRule} from './letter-occurrences.ts'
 
 const t = translator('th')
 
@@ -39,7 +39,7 @@ const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
   )
 
 function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: SalaryBases | undefined): Facts {
-  const now = resolveLineFacts(line, round)
+  const now = mergeSalaryEligibilityData(line, round)
   // The leave total that an agency reports cannot be lower than the sum of the approved leave forms. If it is, the sum
   // of the forms is used.
   for (const {figure, recorded} of now.leaveContradictions ?? []) if (figure !== 'daysAway') now[figure] = recorded
@@ -48,7 +48,11 @@ function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: Salary
   const salary = line.state === 'ordered' ? (now.salary ?? line.salary) : line.salary
   const {percent, raised, specialPay} = orderedIncrease(line)
   const after = line.salary === null ? null : line.salary + raised
-  const conditions = {...conditionFacts(now, round), ...inBaht({percent, raised}), effectiveOn: round.effectiveOn}
+  const conditions = {
+    ...toEligibilityRuleFacts(now, round),
+    ...inBaht({percent, raised}),
+    effectiveOn: round.effectiveOn,
+  }
   if (isEmployeeRound(round))
     return {...conditions, ...inBaht({wageBefore: salary, groupMaximum: ceiling, wageAfter: after})}
   const inTable = bases && salary !== null ? findSalaryBase(bases, now, salary) : null
@@ -143,7 +147,7 @@ export async function loadRoundRuleRecords(
       lettersUnsent: await countUnsentLetters(db, round.id),
     }
     const letters = isEmployeeRound(round) ? [] : await issuedLetters(db, round.id)
-    const occurrences = {[notificationRule]: letterOccurrences(letters, on)}
+    const occurrences = {[notificationRule]: listSalaryLetterObligations(letters, on)}
     records.push({id: round.id, unitId: round.unitId, label: roundName(round, t), facts, occurrences})
   }
   return records
@@ -160,7 +164,7 @@ export async function findAffectedLineIds(
 ): Promise<string[]> {
   const reordered = subjectIdsOfEvents(events, ['round.settled', 'round.reopened', 'round.followed'])
   const rechecked = subjectIdsOfEvents(events, ['round.rechecked'])
-  const corrections = events.filter((event) => event.subject !== 'SalaryRound' && mayChangeResults(event))
+  const corrections = events.filter((event) => event.subject !== 'SalaryRound' && mayEventAffectSalaryResults(event))
   if (reordered.length + rechecked.length + corrections.length === 0) return []
   const rounds = await db.selectFrom('salaryRound').select('id').where('staffKind', '=', staffKind).execute()
   if (rounds.length === 0) return []

@@ -6,7 +6,7 @@ import {personnelTypeFact} from '#modules/personnel'
 import {salarySourceSubjects} from '../amendment/amendment.store.ts'
 import {calculateIncrease, type Increase} from '../increase.ts'
 import {civilServantStaffKind, employeeStaffKind} from '../round/round.ts'
-import {salaryLineResolvingForm, salaryRoundResolvingForm} from './resolving-forms.store.ts'
+import {findFormToFixSalaryLineBreach, findFormToFixSalaryRoundBreach} from './resolving-forms.store.ts'
 import {
   findAffectedLineIds,
   findAffectedRoundIds,
@@ -137,7 +137,7 @@ const buildLineRuleSubject = (subject: Subject, staffKind: string): RuleSubject 
   record: 'SalaryLine',
   keeper: 'hr-head',
   facts: (deps, which) => loadLineRuleRecords(deps, staffKind, which),
-  mend: salaryLineResolvingForm,
+  mend: findFormToFixSalaryLineBreach,
   mayMend: (ability, record) => can(ability, 'edit', 'SalaryLine', record),
   touchedBy: {
     hears: ['SalaryRound', ...salarySourceSubjects],
@@ -153,7 +153,7 @@ export const ruleSubjects: RuleSubject[] = [
     record: 'SalaryRound',
     keeper: 'hr-head',
     facts: loadRoundRuleRecords,
-    mend: salaryRoundResolvingForm,
+    mend: findFormToFixSalaryRoundBreach,
     mayMend: (ability, record) => can(ability, 'edit', 'SalaryRound', record),
     touchedBy: {hears: ['SalaryRound', 'AppraisalRound'], ids: findAffectedRoundIds},
   },

@@ -4,12 +4,12 @@ import {checkSalaryPlausibility, lockProvince} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, loadById, type Routes, rowField, type ShownForm, wantsJson} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {requireSalaryProvince} from '../round/round.store.ts'
 import {roundPath, roundsCrumb, salaryTablesPath} from '../round/round.ts'
 import type {SalaryTableTable} from '../tables.ts'
 import {findSalaryTableOn, salaryTables} from './salary-table.store.ts'
-import {parseSalaryBases, payGroups, type SalaryBases, shippedBases} from './salary-table.ts'
+import {defaultSalaryBases, parseSalaryBases, payGroups, type SalaryBases} from './salary-table.ts'
 
 const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
 
@@ -17,7 +17,7 @@ const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
  * Builds the fields for one level's row. Each label names the level, because the error summary shows only the label.
  */
 function buildLevelFields(key: string) {
-  const row = shippedBases.levels[Number(key)]
+  const row = defaultSalaryBases.levels[Number(key)]
   const about = (part: string) => ({label: `salaryTable.cell.${part}`, values: {level: `${row?.type} ${row?.level}`}})
   return {
     split: field.money({}, about('split')),
@@ -34,7 +34,7 @@ function buildLevelFields(key: string) {
 const tableFields = {
   validFrom: field.date({help: true}),
   source: field.text(240, {help: true}),
-  levels: field.rows({keys: shippedBases.levels.map((_, at) => String(at)), fieldsOf: buildLevelFields}),
+  levels: field.rows({keys: defaultSalaryBases.levels.map((_, at) => String(at)), fieldsOf: buildLevelFields}),
   groups: field.rows({
     keys: payGroups,
     fieldsOf: (group) => ({
@@ -48,9 +48,9 @@ type TableInput = Input<typeof tableFields>
 /** Validates that each level's amounts are in ascending order, which catches amounts entered in the wrong column. */
 const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
   levels.flatMap(({key, split, lowerBase, upperBase, ceiling}) => [
-    ...(lowerBase > split ? [problemAt(rowField('lowerBase', key), 'salaryTable.problem.lowerBase')] : []),
-    ...(upperBase < split ? [problemAt(rowField('upperBase', key), 'salaryTable.problem.upperBase')] : []),
-    ...(ceiling < upperBase ? [problemAt(rowField('ceiling', key), 'salaryTable.problem.ceiling')] : []),
+    ...(lowerBase > split ? [buildFieldError(rowField('lowerBase', key), 'salaryTable.problem.lowerBase')] : []),
+    ...(upperBase < split ? [buildFieldError(rowField('upperBase', key), 'salaryTable.problem.upperBase')] : []),
+    ...(ceiling < upperBase ? [buildFieldError(rowField('ceiling', key), 'salaryTable.problem.ceiling')] : []),
   ])
 
 /**
@@ -78,7 +78,7 @@ function tableQuestions(input: TableInput, before: SalaryBases): Message[] {
 const storedTable = ({validFrom, source, levels, groups}: TableInput) => ({
   validFrom,
   source,
-  levels: JSON.stringify(levels.map(({key, ...typed}) => ({...shippedBases.levels[Number(key)], ...typed}))),
+  levels: JSON.stringify(levels.map(({key, ...typed}) => ({...defaultSalaryBases.levels[Number(key)], ...typed}))),
   groupMaxima: JSON.stringify(
     Object.fromEntries(groups.flatMap(({key, maximum}) => (maximum ? [[key, maximum]] : []))),
   ),
@@ -101,7 +101,7 @@ async function buildGridModel(_: object, {page}: ShownForm) {
   const {fields} = shown.form
   return {
     ...shown,
-    levels: shippedBases.levels.map(({type, level, below}, at) => ({
+    levels: defaultSalaryBases.levels.map(({type, level, below}, at) => ({
       id: at,
       name: `${type} ${level}`,
       isOfSomeTitles: below !== null,
@@ -142,7 +142,7 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
   })
   async function basesOn(provinceId: string, day: string) {
     const table = await findSalaryTableOn(deps.db, provinceId, day)
-    return table ? parseSalaryBases(table) : shippedBases
+    return table ? parseSalaryBases(table) : defaultSalaryBases
   }
   const grid = {fields: tableFields, check: checkTable, view: 'salary/table', model: buildGridModel}
   form('add', {

@@ -3,7 +3,7 @@
 
 import {readJson} from '#lib'
 import shipped from '#rules/parameters/salary-bases.json' with {type: 'json'}
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import type {SalaryTableTable} from '../tables.ts'
 
 /**
@@ -34,7 +34,7 @@ export const parseSalaryBases = ({
 })
 
 /** The salary table supplied with Mukda. It only prefills the form: no round uses it until HR has confirmed it. */
-export const shippedBases: SalaryBases = {
+export const defaultSalaryBases: SalaryBases = {
   levels: shipped.levels.map(({type, level, split, lowerBase, upperBase, ceiling, below}) => ({
     type,
     level,
@@ -55,8 +55,8 @@ type Post = {positionType: string | null; positionLevel: string | null; position
  */
 const matchesAnyTitle = (title: string | null, titles: string | null): boolean =>
   (titles?.split(/[,\n]/) ?? [])
-    .map((each) => searchText(each))
-    .some((each) => each !== '' && searchText(title ?? '').startsWith(each))
+    .map((each) => buildNormalisedSearchText(each))
+    .some((each) => each !== '' && buildNormalisedSearchText(title ?? '').startsWith(each))
 
 /**
  * Looks up the calculation base and the ceiling for a position and salary. Returns null if the table lacks the level.

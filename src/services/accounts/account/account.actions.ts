@@ -1,13 +1,13 @@
 import {type Alert, isDuplicateKeyError, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import type {Lang} from '#thai'
-import {endPasswordLinks} from '../link/account-link.store.ts'
+import {revokePasswordLinks} from '../link/account-link.store.ts'
 import {personById} from '../official/person.store.ts'
 import {toRoleMessages} from '../role-grant/role-grant.ts'
 import {listUnexpiredRoles} from '../second-person/second-person.store.ts'
 import {buildAccessGainAlert, buildRoleRemovalAlert} from '../second-person/second-person.ts'
 import {endAccountSessions} from '../session/session.store.ts'
-import {accountById, insertAccount, updateAccountRow, updateOwnAccount, visibleAccount} from './account.store.ts'
+import {accountById, findVisibleAccount, insertAccount, updateAccountRow, updateOwnAccount} from './account.store.ts'
 
 type NewAccountInput = {accountName: string; name: string; officialId: string | null; lang: Lang}
 
@@ -87,7 +87,7 @@ async function assertOfficialAvailable(tx: Tx, officialId: string | null): Promi
 }
 
 const requireVisibleAccount = async (tx: Tx, id: string) => {
-  return orNotFound(await visibleAccount(tx.db, tx.ability, id))
+  return orNotFound(await findVisibleAccount(tx.db, tx.ability, id))
 }
 
 /** Changes the displayed name of an account. `version` is the one the person saw. */
@@ -134,7 +134,7 @@ export async function closeAccount(tx: Tx, id: string, {reason, orderNumber}: Cl
   if (!(await updateAccountRow(tx.db, account, {closedAt: tx.now, closedOn: tx.today})))
     throw conflict('refusal.changed')
   await endAccountSessions(tx.db, id)
-  await endPasswordLinks(tx.db, id, tx.now)
+  await revokePasswordLinks(tx.db, id, tx.now)
   tx.record({
     type: 'identity.account.closed',
     subject: 'Account',

@@ -7,7 +7,7 @@ import {protectedRoles} from '../role-grant/role-grant.ts'
 import {accountNamePattern, normaliseUsername} from './account.ts'
 
 export const accountNameField = (extras: {autocomplete: string; width?: 'medium'}) =>
-  field.parsedBy(
+  field.withSchema(
     field.text(40, {label: 'identity.account.accountName', help: 'identity.account.accountNameHelp', ...extras}),
     requiredText(40)
       .transform(normaliseUsername)
@@ -20,7 +20,7 @@ export const accountDisplayNameField = (extras?: {autocomplete: string}) =>
 export const newAccountFields = {
   accountName: accountNameField({autocomplete: 'off', width: 'medium'}),
   name: accountDisplayNameField(),
-  lang: field.parsedBy(
+  lang: field.withSchema(
     field.radios(langs, 'layout.language', {label: 'identity.account.lang'}),
     optionalChoice(langs).transform((lang) => lang ?? 'th'),
   ),
@@ -29,7 +29,7 @@ export const newAccountFields = {
 
 export const reasonField = field.textarea(2000, {label: 'identity.reason', rows: 3})
 
-export const removalFields = {
+export const accessRemovalFields = {
   reason: reasonField,
   orderNumber: field.text(200, {label: 'identity.removal.order', help: 'identity.removal.follows', optional: true}),
 }
@@ -38,7 +38,7 @@ export const removalFields = {
  * Shows the order number field only if a protected role, such as an oversight officer's, is being removed, or if that
  * field has an error.
  */
-export function removalWidgets(roles: readonly Role[], {problems}: FormState) {
+export function buildRoleRemovalWidgets(roles: readonly Role[], {problems}: FormState) {
   const isNeeded =
     roles.some((role) => protectedRoles.includes(role)) || problems.some((it) => it.field === 'orderNumber')
   return {orderNumber: isNeeded ? {optional: false} : null}

@@ -6,7 +6,7 @@ import {listOpenPasswordLinks} from '../link/account-link.store.ts'
 import {type PasswordLinkState, passwordLinkState} from '../link/account-link.ts'
 import {mfaCard} from '../mfa/reset.page.ts'
 import {personById} from '../official/person.store.ts'
-import {buildGrantRows, formatActorName, unusualScopesNotice} from '../role-grant/role-grant.page.ts'
+import {buildGrantRows, buildUnusualRoleScopeWarning, formatActorName} from '../role-grant/role-grant.page.ts'
 import {listVisibleAccountGrants} from '../role-grant/role-grant.store.ts'
 import {listActiveSessions} from '../session/session.store.ts'
 import {type Account, accountNames} from './account.store.ts'
@@ -50,7 +50,7 @@ export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
     ],
     createdAt: account.createdAt,
     lastSignInAt: account.lastSignInAt,
-    unusualScopes: await unusualScopesNotice(deps, grants, t),
+    unusualScopes: await buildUnusualRoleScopeWarning(deps, grants, t),
     current: rows.filter(({over}) => !over),
     past: rows.filter(({over}) => over),
     links: await linkRows(deps, id, t),

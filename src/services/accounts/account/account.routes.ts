@@ -9,10 +9,15 @@ import {createdPasswordLinkPage} from '../link/account-link.page.ts'
 import {findPeople, personById} from '../official/person.store.ts'
 import {loadRolesByAccount} from '../role-grant/role-grant.store.ts'
 import {closeAccount, linkAccountToOfficial, renameAccount, reopenAccount} from './account.actions.ts'
-import {accountDisplayNameField, newAccountFields, removalFields, removalWidgets} from './account.fields.ts'
+import {
+  accessRemovalFields,
+  accountDisplayNameField,
+  buildRoleRemovalWidgets,
+  newAccountFields,
+} from './account.fields.ts'
 import {accountCrumbs, accountPage} from './account.page.ts'
-import {type Account, visibleAccount} from './account.store.ts'
-import {accountSearch} from './account.ts'
+import {type Account, findVisibleAccount} from './account.store.ts'
+import {accountSearchSchema} from './account.ts'
 import {accountsPage} from './account-list.page.ts'
 
 /** The administrator's pages of accounts. */
@@ -22,7 +27,7 @@ export function accountRoutes(router: Routes, deps: Deps): void {
     view: 'accounts/account/index',
     async page(ctx) {
       assertAccountAdministrator(ctx)
-      const search = accountSearch.parse({...ctx.query})
+      const search = accountSearchSchema.parse({...ctx.query})
       return accountsPage(ctx, deps, search)
     },
   })
@@ -75,9 +80,9 @@ function changeRoutes(router: Routes, deps: Deps): void {
   form('closed', {
     path: '/accounts/:id/closure',
     load: (ctx) => loadRequestedAccount(ctx, deps, 'close'),
-    fields: removalFields,
+    fields: accessRemovalFields,
     widgets: async ({id}, _t, _ctx, state) =>
-      removalWidgets((await loadRolesByAccount(deps.db, [id], deps.clock.today())).get(id) ?? [], state),
+      buildRoleRemovalWidgets((await loadRolesByAccount(deps.db, [id], deps.clock.today())).get(id) ?? [], state),
     view: 'accounts/account/closure',
     model(account, shown, ctx) {
       const t = translatorFor(ctx)
@@ -117,7 +122,7 @@ const isOwnAccountRequest = (ctx: Ctx): boolean => !mayAdminister(ctx) && ctx.pa
 
 export async function loadRequestedAccount(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
   const {ability} = ctx.state.caller
-  const account = orNotFound(await visibleAccount(deps.db, ability, idParam(ctx)))
+  const account = orNotFound(await findVisibleAccount(deps.db, ability, idParam(ctx)))
   if (!can(ability, action, 'Account', account)) throw forbidden()
   return account
 }

@@ -26,7 +26,7 @@ const withoutPasswordHash = ({passwordHash, ...account}: AccountTable): Account 
 })
 
 /** An account, if this ability may read it. */
-export async function visibleAccount(db: Reader, ability: Ability, id: string): Promise<Account | null> {
+export async function findVisibleAccount(db: Reader, ability: Ability, id: string): Promise<Account | null> {
   const row = await db
     .selectFrom('account')
     .selectAll()
@@ -43,7 +43,7 @@ export async function accountById(db: Reader, id: string): Promise<Account | nul
 }
 
 /** The account a person signs in to, with the hash of its password. */
-export const accountToSignIn = (db: Reader, accountName: string) =>
+export const findAccountWithPasswordHash = (db: Reader, accountName: string) =>
   db.selectFrom('account').selectAll().where('accountName', '=', accountName).executeTakeFirst()
 
 export const findPasswordHash = async (db: Reader, id: string): Promise<string | null> =>

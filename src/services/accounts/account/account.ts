@@ -12,7 +12,7 @@ export const normaliseUsername = (typed: string): string => typed.trim().toLower
 export const accountStates = ['open', 'closed'] as const
 type AccountState = (typeof accountStates)[number]
 
-export const accountSearch = z.object({
+export const accountSearchSchema = z.object({
   q: optionalText(100).catch(null),
   state: optionalChoice(accountStates).catch(null),
   role: optionalChoice(roles).catch(null),

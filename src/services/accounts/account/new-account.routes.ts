@@ -3,13 +3,18 @@ import type {Deps, Reader} from '#core'
 import {conflict, type Problem, pluckIds} from '#lib'
 import {cleanText, nameWithoutTitle} from '#thai'
 import {field, formGroup, type Input, type Routes, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {buildAccountFormView, readSubmittedText} from '../form-page.ts'
 import {writePasswordLink} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry} from '../link/account-link.ts'
 import {findOfficialsByName} from '../official/name-search.store.ts'
 import {findPeople, listOpenUnitNames, peopleByIds, personById} from '../official/person.store.ts'
-import {grantFields, grantRoleFromForm, grantWidgets, listGrantWarnings} from '../role-grant/role-grant.routes.ts'
+import {
+  buildRoleGrantFormWidgets,
+  grantFields,
+  grantRoleFromForm,
+  listGrantWarnings,
+} from '../role-grant/role-grant.routes.ts'
 import {grantableRoles, validateRoleGrant} from '../role-grant/role-grant.ts'
 import {createAccount, validateAccountOfficial} from './account.actions.ts'
 import {newAccountFields} from './account.fields.ts'
@@ -56,19 +61,19 @@ async function searchOfficial(db: Reader, {person: text, officialId}: NewAccount
 
 async function validateOwner(db: Reader, input: NewAccountInput): Promise<Problem[]> {
   if (!input.person && input.officialId) return validateAccountOfficial(db, input.officialId)
-  if (!input.person) return input.name ? [] : [problemAt('name', 'form.required')]
+  if (!input.person) return input.name ? [] : [buildFieldError('name', 'form.required')]
   const {found, person} = await searchOfficial(db, input)
   if (person) return validateAccountOfficial(db, person.id, 'person')
-  if (found.length > 0) return [problemAt('officialId', 'form.choiceRequired')]
-  return [problemAt('person', 'identity.account.personNone', {q: input.person})]
+  if (found.length > 0) return [buildFieldError('officialId', 'form.choiceRequired')]
+  return [buildFieldError('person', 'identity.account.personNone', {q: input.person})]
 }
 
 async function validateFirstRole({db, clock}: Deps, input: NewAccountInput): Promise<Problem[]> {
   const {role, unitId = null, fromDay, toDay = null, reason} = input
-  if (!role) return unitId || toDay || reason ? [problemAt('role', 'form.required')] : []
+  if (!role) return unitId || toDay || reason ? [buildFieldError('role', 'form.required')] : []
   const missing = (['fromDay', 'reason'] as const).filter((name) => !input[name])
   return [
-    ...missing.map((name) => problemAt(name, 'form.required')),
+    ...missing.map((name) => buildFieldError(name, 'form.required')),
     ...validateRoleGrant(
       {role, unitId, fromDay: fromDay ?? '', toDay},
       pluckIds(await listOpenUnitNames(db, clock.today())),
@@ -90,7 +95,7 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
       const text = values ? cleanText(readSubmittedText(ctx, 'person')).slice(0, 240) : ''
       const officialId = values ? readSubmittedText(ctx, 'officialId') : String(ctx.query.official ?? '')
       const {found, person} = await searchOfficial(db, {person: text, officialId})
-      const {role, unitId: unitChoice} = await grantWidgets(deps, person?.id ?? null)
+      const {role, unitId: unitChoice} = await buildRoleGrantFormWidgets(deps, person?.id ?? null)
       const unitId = {...unitChoice, ...withRole}
       if (person && !text) return {role, unitId, person: null}
       const options = found.map(({id, name, post, positionNumber: number, unit, accountName}) => ({
@@ -122,7 +127,7 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
       const isTaken = input.accountName && (await findOpenAccountId(db, input.accountName))
       return [
         ...(await validateOwner(db, input)),
-        ...(isTaken ? [problemAt('accountName', 'identity.account.nameTaken')] : []),
+        ...(isTaken ? [buildFieldError('accountName', 'identity.account.nameTaken')] : []),
         ...(await validateFirstRole(deps, input)),
       ]
     },

@@ -1,7 +1,7 @@
 import {type Deps, demoCommand, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, chosenLang, formGroup, listTours, type Routes, setLangCookie, tourStepPath} from '#web'
-import {accountToSignIn} from '../account/account.store.ts'
+import {findAccountWithPasswordHash} from '../account/account.store.ts'
 import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
 import {buildOwnerCaller, startSession} from '../sign-in/sign-in.actions.ts'
 import {toSafeRedirectPath} from '../sign-in/sign-in.ts'
@@ -24,7 +24,7 @@ export function demoRoutes(router: Routes, deps: Deps): void {
 }
 
 async function signInAs(ctx: Ctx, deps: Deps, accountName: string): Promise<void> {
-  const account = await accountToSignIn(deps.db, accountName)
+  const account = await findAccountWithPasswordHash(deps.db, accountName)
   if (!account || account.closedAt) throw notFound()
   const signed = await transact(deps, buildOwnerCaller(ctx.state.caller, account), (tx) =>
     startSession(deps, tx, account, readBrowserInfo(ctx), {gated: false}),
@@ -51,7 +51,7 @@ const groupByRole = (some: Person[], t: Translate) =>
   [...Map.groupBy(some, ({role}) => role)].map(([role, members]) => ({role: t(`role.${role}`), people: members}))
 
 /** Builds the model of the demo's start page: all users by role, the guided tours, and the users who have no tour. */
-export async function buildDemoChoices(deps: Deps, t: Translate) {
+export async function buildDemoStartPageModel(deps: Deps, t: Translate) {
   const everybody = await listDemoUsers(deps)
   const tours = listTours(deps).filter((tour) => everybody.some(({account}) => account === tour.account))
   const others = everybody.filter((person) => !tours.some(({account}) => account === person.account))

@@ -1,6 +1,6 @@
 import {type Deps, hasRole, type Role, type Tx, translator} from '#core'
 import {conflict, isMailAddress} from '#lib'
-import {mailLink, queueMail} from '#services/mail'
+import {buildAbsoluteMailUrl, queueMail} from '#services/mail'
 import {writeAccount} from '../account/account.actions.ts'
 import {type CreatedPasswordLink, writePasswordLink} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry} from '../link/account-link.ts'
@@ -8,7 +8,7 @@ import {grantRole} from '../role-grant/role-grant.actions.ts'
 import {lockUnrevokedGrants} from '../role-grant/role-grant.store.ts'
 import {grantState, provincialHrRoles, toRoleMessages} from '../role-grant/role-grant.ts'
 import {loadTakenAccountNames} from './invitation.store.ts'
-import {generateAccountName, type Invitee, invitationDays, maxInvitees} from './invitation.ts'
+import {generateAccountName, type Invitee, invitationValidityDays, maxInvitees} from './invitation.ts'
 
 /** An official selected for invitation, with the roles to grant over that official's own office. */
 export type SelectedInvitee = {person: Invitee; roles: readonly Role[]}
@@ -51,7 +51,7 @@ export async function inviteOfficials(
     const link =
       person.state === 'used'
         ? null
-        : await writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now, invitationDays))
+        : await writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now, invitationValidityDays))
     const waitingRoles = await grantMissingRoles(tx, accountId, {person, roles}, terms.reason)
     // Never email the password setup link of an account that has a role. HR staff can edit the email address in a
     // personnel file, and could otherwise have the link sent to themselves.
@@ -112,9 +112,10 @@ async function queueInvitationMail(
 ): Promise<boolean> {
   if (email === null || !isMailAddress(email)) return false
   const t = translator('th')
-  const text = [t('invitation.mail.text', {name, accountName, expiresAt}), mailLink(deps, `/links/${token}`)].join(
-    '\n\n',
-  )
+  const text = [
+    t('invitation.mail.text', {name, accountName, expiresAt}),
+    buildAbsoluteMailUrl(deps, `/links/${token}`),
+  ].join('\n\n')
   const content = {subject: t('invitation.mail.subject'), text, until: expiresAt}
   return (await queueMail(tx, deps, {to: {accountId, address: email}, ...content})) !== null
 }

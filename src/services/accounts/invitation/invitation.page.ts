@@ -1,7 +1,7 @@
 import {type Deps, signOnProvider, translator} from '#core'
 import {qrPicture} from '#lib'
 import {type Ctx, pageHead, readPageOffset, rowField, type ShownForm, tickPage, translatorFor} from '#web'
-import {publicUrl} from '../link/account-link.page.ts'
+import {getPublicBaseUrl} from '../link/account-link.page.ts'
 import type {InvitationResult} from './invitation.actions.ts'
 import {type InvitationOffice, type Invitee, invitationsPath, type OfficeInviteeCounts} from './invitation.ts'
 
@@ -66,7 +66,7 @@ export function invitationSlipsPage(ctx: Ctx, deps: Deps, invited: readonly Invi
   const thai = translator('th')
   const slips = invited.flatMap(({person, roles, accountName, link, mailed}) => {
     if (!link || mailed) return []
-    const url = `${publicUrl(ctx, deps)}/links/${link.token}`
+    const url = `${getPublicBaseUrl(ctx, deps)}/links/${link.token}`
     const lines = [
       thai('invitation.slip.account', {accountName}),
       ...roles.map((role) => thai('invitation.slip.role', {role: thai(`role.${role}`)})),

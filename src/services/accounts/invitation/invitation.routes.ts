@@ -16,7 +16,7 @@ import {
   validateRowSelection,
   wantsJson,
 } from '#web'
-import {optionalChoice, problemAt} from '#web/fields'
+import {buildFieldError, optionalChoice} from '#web/fields'
 import {accountsCrumb} from '../account/account.page.ts'
 import {findOfficialsByName, type OfficialNameMatch} from '../official/name-search.store.ts'
 import {type InvitationResult, inviteOfficials, type SelectedInvitee} from './invitation.actions.ts'
@@ -30,11 +30,11 @@ import {
 } from './invitation.store.ts'
 import {
   contactRoles,
-  hasUnitHead,
   invitationDeliveryMethods,
   invitationsPath,
   needsInvitationLink,
   type OfficeInviteeCounts,
+  officeUsesUnitHeadRole,
 } from './invitation.ts'
 
 const canGrantRoles = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'grant', 'RoleGrant', {})
@@ -55,7 +55,7 @@ const officeRows = (offices: readonly OfficeInviteeCounts[], withRoles: boolean)
       const staff = offices.find(({office}) => office.id === key)
       return {
         take: field.checkbox({label: 'invitation.field.take', values: {name: staff?.office.name ?? ''}}),
-        head: personField('head', withRoles && staff !== undefined && hasUnitHead(staff.office)),
+        head: personField('head', withRoles && staff !== undefined && officeUsesUnitHeadRole(staff.office)),
         contact: personField('contact', withRoles),
       }
     },
@@ -70,18 +70,18 @@ async function personOptions(inviter: Inviter, offices: readonly OfficeInviteeCo
   for (const {office} of offices) {
     const people = await listInvitees(inviter, office)
     const options = people.map(({id, name, post}) => ({value: id, label: post ? `${name} · ${post}` : name}))
-    for (const part of hasUnitHead(office) ? ['head', 'contact'] : ['contact'])
+    for (const part of officeUsesUnitHeadRole(office) ? ['head', 'contact'] : ['contact'])
       widgets.push([rowField(part, office.id), {options}] as const)
   }
   return Object.fromEntries(widgets)
 }
 
-const delivery = field.omissible(field.radios(invitationDeliveryMethods, 'invitation.delivery', {help: true}))
+const delivery = field.asRemovableField(field.radios(invitationDeliveryMethods, 'invitation.delivery', {help: true}))
 
 const officeFields = {
   rows: officeRows([], false),
   all: field.checkbox(),
-  contactRoles: field.omissible(field.checkboxes(contactRoles, 'role')),
+  contactRoles: field.asRemovableField(field.checkboxes(contactRoles, 'role')),
   reason: field.text(2000, {label: 'identity.grant.reason', help: 'identity.grant.reasonHelp', optional: true}),
   delivery,
 }
@@ -132,9 +132,9 @@ async function resolveHeadsAndContacts(
       .filter(({id}) => found.includes(id))
       .map(formatNameWithPosition)
       .join(', ')
-    if (found.length > 1) problems.push(problemAt(at, 'invitation.problem.severalCalled', {name, posts}))
+    if (found.length > 1) problems.push(buildFieldError(at, 'invitation.problem.severalCalled', {name, posts}))
     else if (found[0]) ids.set(at, found[0])
-    else problems.push(problemAt(at, 'invitation.problem.notInOffice', {name}))
+    else problems.push(buildFieldError(at, 'invitation.problem.notInOffice', {name}))
   }
   return {ids, problems}
 }
@@ -188,7 +188,7 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
     }),
     widgets: (offices, _, ctx) => (wantsJson(ctx) && canGrantRoles(ctx) ? personOptions(inviter(ctx), offices) : {}),
     async suggest(offices, ctx) {
-      const headed = canGrantRoles(ctx) ? offices.map(({office}) => office).filter(hasUnitHead) : []
+      const headed = canGrantRoles(ctx) ? offices.map(({office}) => office).filter(officeUsesUnitHeadRole) : []
       const heads = (await suggestOfficeHeads(inviter(ctx), headed)).map((head) => [
         rowField('head', head.unitId),
         formatNameWithPosition(head),

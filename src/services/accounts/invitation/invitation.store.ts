@@ -3,7 +3,7 @@
 import {sql} from 'kysely'
 import {type Caller, cachedRows, type Reader, visible} from '#core'
 import {pluckIds} from '#lib'
-import {fullName, inThaiOrder} from '#thai'
+import {compareThaiText, fullName} from '#thai'
 import {type InvitationOffice, type Invitee, needsInvitationLink, type OfficeInviteeCounts} from './invitation.ts'
 
 const managerialPositionTypes = ['บริหาร', 'อำนวยการ']
@@ -37,7 +37,7 @@ export async function listInvitationOffices(db: Reader): Promise<InvitationOffic
   }
   return [...Map.groupBy(units, officeOf)]
     .map(([{id, name, kind}, own]) => ({id, name, kind, unitIds: pluckIds(own)}))
-    .sort((a, b) => inThaiOrder(a.name, b.name))
+    .sort((a, b) => compareThaiText(a.name, b.name))
 }
 
 export type Inviter = {db: Reader; caller: Caller; now: string}

@@ -9,7 +9,7 @@ export const invitationsPath = '/accounts/from-register'
  * The number of days for which an invitation link is valid. It outlasts an ordinary password setup link, because
  * printed slips are delivered to the agencies by hand.
  */
-export const invitationDays = 14
+export const invitationValidityDays = 14
 
 /**
  * The maximum number of officials invited at once. A larger transaction would block other users' changes for too long.
@@ -57,7 +57,8 @@ export const needsInvitationLink = ({state}: Pick<Invitee, 'state'>): boolean =>
  * Whether the office's head gets the `unit-head` role. The heads of the province and of the Provincial Office have
  * dedicated roles, which are granted individually.
  */
-export const hasUnitHead = ({kind}: InvitationOffice): boolean => kind === 'agency' || kind === 'district-office'
+export const officeUsesUnitHeadRole = ({kind}: InvitationOffice): boolean =>
+  kind === 'agency' || kind === 'district-office'
 
 /**
  * Generates an unused username from the local part of the email address, adding a number if it is taken. Without a

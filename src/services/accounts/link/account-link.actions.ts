@@ -1,7 +1,7 @@
 import type {Role, Tx} from '#core'
 import {conflict, forbidden, hashToken, newId, newToken, orNotFound} from '#lib'
 import {overseerRoles} from '#services/alerts'
-import {accountById, visibleAccount} from '../account/account.store.ts'
+import {accountById, findVisibleAccount} from '../account/account.store.ts'
 import {secondPersonRoles} from '../role-grant/role-grant.ts'
 import {hasPeerConfirmer, listAccountPrivileges} from '../second-person/peer-scope.store.ts'
 import {listUnexpiredRoles} from '../second-person/second-person.store.ts'
@@ -11,11 +11,11 @@ import {
   type ConfirmationOverride,
   checkConfirmer,
   decideConfirmationRequirement,
-  hasSecondPerson,
+  hasAvailableSecondApprover,
 } from '../second-person/second-person.ts'
 import type {AccountLinkTable} from '../tables.ts'
-import {endPasswordLinks, insertPasswordLink, loadPasswordLink, updatePasswordLink} from './account-link.store.ts'
-import {passwordLinkExpiry, passwordLinkState, secondPersonRequirement} from './account-link.ts'
+import {insertPasswordLink, loadPasswordLink, revokePasswordLinks, updatePasswordLink} from './account-link.store.ts'
+import {getPasswordResetApprovalRule, passwordLinkExpiry, passwordLinkState} from './account-link.ts'
 
 /**
  * A new password setup link. The token is shown once and never stored. If `waits` is true, a second person must confirm
@@ -33,7 +33,7 @@ export async function createPasswordLink(
   accountId: string,
   override: ConfirmationOverride = {},
 ): Promise<CreatedPasswordLink> {
-  const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
+  const account = orNotFound(await findVisibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('identity.link.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -65,7 +65,7 @@ export async function writePasswordLink(
     ...newLink(tx, accountId, token),
     expiresAt,
   }
-  await endPasswordLinks(tx.db, accountId, tx.now)
+  await revokePasswordLinks(tx.db, accountId, tx.now)
   await insertPasswordLink(tx.db, link)
   const waits = link.awaitsSecond === 1
   const after = {waits, waived: link.waived, expiresAt}
@@ -99,12 +99,13 @@ export async function determineRecoveryConfirmer(
 ): Promise<Pick<AccountLinkTable, 'awaitsSecond' | 'confirmRole' | 'waived'>> {
   // Future and unconfirmed roles count too, because whoever sets the password today will later hold them.
   const roles = await listUnexpiredRoles(tx.db, accountId, tx.today)
-  const {needed, confirmRole} = secondPersonRequirement(roles)
+  const {needed, confirmRole} = getPasswordResetApprovalRule(roles)
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
   const hasPeerWith = async (role: Role) =>
     hasPeerConfirmer(tx, role, await listAccountPrivileges(tx.db, [accountId], tx.today), accountId)
   const hasUsual =
-    (await hasSecondPerson(tx, overseerRoles, accountId)) || (confirmRole !== null && (await hasPeerWith(confirmRole)))
+    (await hasAvailableSecondApprover(tx, overseerRoles, accountId)) ||
+    (confirmRole !== null && (await hasPeerWith(confirmRole)))
   // If no usual confirmer exists, as for the only oversight officer, an HR officer may confirm.
   const byOfficer =
     !hasUsual && roles.some((role) => secondPersonRoles.includes(role)) && (await hasPeerWith('hr-officer'))

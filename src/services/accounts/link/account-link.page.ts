@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {orNotFound} from '#lib'
 import {type Ctx, pageHead, translatorFor} from '#web'
 import {accountsCrumb} from '../account/account.page.ts'
-import {visibleAccount} from '../account/account.store.ts'
+import {findVisibleAccount} from '../account/account.store.ts'
 import {personById} from '../official/person.store.ts'
 import {buildGrantRows} from '../role-grant/role-grant.page.ts'
 import {listVisibleAccountGrants} from '../role-grant/role-grant.store.ts'
@@ -16,7 +16,7 @@ export async function createdPasswordLinkPage(
 ) {
   const t = translatorFor(ctx)
   const {ability} = ctx.state.caller
-  const account = orNotFound(await visibleAccount(deps.db, ability, id))
+  const account = orNotFound(await findVisibleAccount(deps.db, ability, id))
   const grants = await buildGrantRows(
     deps,
     ability,
@@ -33,11 +33,11 @@ export async function createdPasswordLinkPage(
     name: account.name,
     person: account.officialId === null ? null : await personById(deps.db, account.officialId),
     roles: grants.filter(({over}) => !over).map(({role, where, state}) => ({role, where, state})),
-    link: `${publicUrl(ctx, deps)}/links/${token}`,
+    link: `${getPublicBaseUrl(ctx, deps)}/links/${token}`,
     expiresAt,
     waits,
   }
 }
 
-export const publicUrl = (ctx: Ctx, {config}: Deps): string =>
+export const getPublicBaseUrl = (ctx: Ctx, {config}: Deps): string =>
   config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`

@@ -2,15 +2,19 @@ import type {Deps} from '#core'
 import {type Ctx, formGroup, type Routes, translatorFor, wantsJson} from '#web'
 import {passwordFields} from '../account/account.fields.ts'
 import {addLanguageToPath, buildPublicFormView, validateSubmittedPassword} from '../form-page.ts'
-import {requireUsableLink, setPasswordByLink, unusableLinkRefusal} from '../password/password.actions.ts'
+import {
+  requireUsablePasswordLink,
+  setPasswordByLink,
+  unusablePasswordLinkRefusal,
+} from '../password/password.actions.ts'
 import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
-import {tokenPattern} from './account-link.ts'
+import {passwordLinkTokenPattern} from './account-link.ts'
 
 /**
  * Registers the page on which a user sets a password through a one-time link. Merely opening the page does not use up
  * the link, because mail programs and virus scanners may open it before the user does.
  */
-export function accountLinkRoutes(router: Routes, deps: Deps): void {
+export function passwordSetupLinkRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'identity.link', load: (ctx) => loadLinkFromRequest(ctx, deps)})('password', {
     path: '/links/:token',
     fields: passwordFields('first'),
@@ -35,8 +39,8 @@ export function accountLinkRoutes(router: Routes, deps: Deps): void {
  */
 async function loadLinkFromRequest(ctx: Ctx, deps: Deps) {
   const {token = ''} = ctx.params
-  if (!tokenPattern.test(token)) throw unusableLinkRefusal()
-  const link = await requireUsableLink(deps, token)
+  if (!passwordLinkTokenPattern.test(token)) throw unusablePasswordLinkRefusal()
+  const link = await requireUsablePasswordLink(deps, token)
   if (ctx.query.lang === undefined && !(ctx.method === 'POST' && wantsJson(ctx))) ctx.state.lang = link.lang
   return link
 }

@@ -103,7 +103,7 @@ export async function markPasswordLinkUsed(db: Writer, id: string, now: string):
 }
 
 /** Revokes all of an account's unused password setup links. */
-export const endPasswordLinks = (db: Writer, accountId: string, now: string) =>
+export const revokePasswordLinks = (db: Writer, accountId: string, now: string) =>
   db
     .updateTable('accountLink')
     .set((row) => ({endedAt: now, version: row('version', '+', 1)}))

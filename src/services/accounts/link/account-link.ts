@@ -10,7 +10,7 @@ const linkDays = 3
 export const passwordLinkExpiry = (from: string, days = linkDays): string => addMs(from, days * dayMs)
 
 /** Matches a link's token: 32 random bytes in base64url. */
-export const tokenPattern = /^[\w-]{43}$/
+export const passwordLinkTokenPattern = /^[\w-]{43}$/
 
 export type PasswordLinkState = 'waiting' | 'open' | 'used' | 'ended' | 'expired'
 
@@ -33,7 +33,7 @@ export function passwordLinkState(link: LinkTimestamps, now: string): PasswordLi
  * oversight officer can give it. If the account has exactly one such role, `confirmRole` may name that role, so that
  * another user in the role can approve too.
  */
-export function secondPersonRequirement(heldRoles: Role[]): {needed: boolean; confirmRole: Role | null} {
+export function getPasswordResetApprovalRule(heldRoles: Role[]): {needed: boolean; confirmRole: Role | null} {
   const powerful = [...new Set(heldRoles.filter(isPrivilegedRole))]
   const [only] = powerful
   const confirms = powerful.length === 1 && only !== undefined && !isSingleRecordRole(only)

@@ -12,7 +12,7 @@ const inForce = (db: Reader, day: string) =>
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
 
-export const parseMandateMatters = ({matters}: Pick<MandateTable, 'matters'>): string[] | null =>
+export const parseMandateDocumentTypes = ({matters}: Pick<MandateTable, 'matters'>): string[] | null =>
   matters === null ? null : readJson(matters)
 
 export const parseMandateAgencies = ({agencies}: Pick<MandateTable, 'agencies'>): string[] => readJson(agencies)
@@ -22,7 +22,7 @@ const toMandate = (row: MandateTable): Mandate => ({
   kind: row.kind,
   office: row.office,
   position: row.position,
-  matters: parseMandateMatters(row),
+  matters: parseMandateDocumentTypes(row),
   limit: row.amountLimit,
   agencyIds: parseMandateAgencies(row),
 })

@@ -12,7 +12,7 @@ const stepMs = 30_000
 export const normaliseFactorCode = (typed: string): string =>
   arabicDigits(cleanText(typed)).replace(/[\s-]/g, '').toUpperCase()
 
-export const isAppCode = (code: string): boolean => /^\d{6}$/.test(code)
+export const isAuthenticatorAppCode = (code: string): boolean => /^\d{6}$/.test(code)
 
 /**
  * Derives the TOTP secret that is shown when a user sets up an authenticator app. The secret stays the same until the
@@ -34,7 +34,9 @@ export const buildTotpUrl = (key: string, accountName: string): string =>
  */
 export function findTotpStep(key: string, code: string, now: string): number | null {
   const timestamp = Date.parse(now)
-  const off = isAppCode(code) ? new TOTP({secret: key}).validate({token: code, timestamp, window: 1}) : null
+  const off = isAuthenticatorAppCode(code)
+    ? new TOTP({secret: key}).validate({token: code, timestamp, window: 1})
+    : null
   return off === null ? null : Math.floor(timestamp / stepMs) + off
 }
 

@@ -4,7 +4,7 @@ import type {Module} from '#core'
 import {formRoute} from '#web'
 import {mfaPaths} from './mfa.ts'
 
-export {resetFactor} from './reset.actions.ts'
+export {resetSecondFactors} from './reset.actions.ts'
 
 const steps = async () => (await import('./step.routes.ts')).mfaStepHandlers
 

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
 import {type Ctx, callerWithSubmission, show, translatorFor} from '#web'
 import {accountById} from '../account/account.store.ts'
-import {publicUrl} from '../link/account-link.page.ts'
+import {getPublicBaseUrl} from '../link/account-link.page.ts'
 import {buildOwnerCaller} from '../sign-in/sign-in.actions.ts'
 import {toSafeRedirectPath} from '../sign-in/sign-in.ts'
 import {canChangeFactors} from './mfa.actions.ts'
@@ -29,7 +29,7 @@ export async function loadMfaContext(ctx: Ctx, deps: Deps) {
     atGate: session.awaitsSecond === 1,
     isFresh: canChangeFactors(session, factors, deps.clock.now()),
     caller: buildOwnerCaller(callerWithSubmission(ctx), owner),
-    asking: buildPasskeyChallenge(publicUrl(ctx, deps), deps.keys, session),
+    asking: buildPasskeyChallenge(getPublicBaseUrl(ctx, deps), deps.keys, session),
     to: toSafeRedirectPath(body.to ?? ctx.query.to),
   }
 }

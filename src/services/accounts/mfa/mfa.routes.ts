@@ -13,7 +13,7 @@ import {removeFactor, renewRecoveryCodes} from './mfa.actions.ts'
 import {isSecondFactorRequired} from './mfa.store.ts'
 import {excludeRecoveryCodes, factorResetPath, maxPasskeys, mfaPaths} from './mfa.ts'
 import {loadMfaContext, reauthenticationPath, requireRecentAuthentication, showRecoveryCodes} from './mfa-context.ts'
-import {confirmFactorReset, rejectFactorReset, resetFactor} from './reset.actions.ts'
+import {confirmFactorReset, rejectFactorReset, resetSecondFactors} from './reset.actions.ts'
 import {buildFactorResetNotices} from './reset.page.ts'
 import {loadFactorReset} from './reset.store.ts'
 
@@ -144,7 +144,7 @@ function resetRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'link', 'Account', account)) throw forbidden()
       return {verb: t('factor.reset.title'), grave: true}
     },
-    run: (tx, {id}, {reason}) => resetFactor(deps, tx, id, reason),
+    run: (tx, {id}, {reason}) => resetSecondFactors(deps, tx, id, reason),
     flash: ({waits}) => (waits ? 'factor.said.resetWaits' : 'factor.said.reset'),
   })
 }

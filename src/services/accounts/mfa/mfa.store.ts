@@ -40,7 +40,7 @@ export const needsSecondFactorStep = async (db: Reader, accountId: string, {now,
 export const insertFactors = (db: Writer, rows: AccountFactor[]) =>
   db.insertInto('accountFactor').values(rows).execute()
 
-export const changeFactor = (db: Writer, id: string, changes: Partial<AccountFactor>) =>
+export const updateSecondFactor = (db: Writer, id: string, changes: Partial<AccountFactor>) =>
   db.updateTable('accountFactor').set(changes).where('id', '=', id).execute()
 
 /** Removes the account's factors that match `which`; by default all of them. */

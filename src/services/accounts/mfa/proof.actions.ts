@@ -4,17 +4,17 @@ import {type Caller, type Deps, type Tx, transact} from '#core'
 import {conflict, hashToken, invalidField, type Message, newToken, toClientNetwork} from '#lib'
 import {findPasswordHash} from '../account/account.store.ts'
 import {verifyPassword} from '../password/password.ts'
-import {buildRateLimitKey, tooManyAttempts} from '../sign-in/sign-in.actions.ts'
+import {buildRateLimitKey, tooManyAttemptsRefusal} from '../sign-in/sign-in.actions.ts'
 import {clearFailedAttempts, countAttempt, type RateLimitKey} from '../sign-in/sign-in-failure.store.ts'
-import {decryptTotpKey, findTotpStep, hashRecoveryCode, isAppCode} from './codes.ts'
+import {decryptTotpKey, findTotpStep, hashRecoveryCode, isAuthenticatorAppCode} from './codes.ts'
 import {
-  changeFactor,
   changeSession,
   isSecondFactorRequired,
   lockAccountFactors,
   type MfaSession,
   removeFactors,
   sessionById,
+  updateSecondFactor,
 } from './mfa.store.ts'
 import {type PasskeyChallenge, verifyPasskeySignature} from './passkey.ts'
 import {markFactorResetsSeen} from './reset.store.ts'
@@ -61,7 +61,7 @@ const recordSignInMethod = (tx: Tx, {accountId}: MfaSession, method: string) =>
 const enforceRateLimit = (deps: Deps, caller: Caller, key: RateLimitKey) =>
   transact(deps, caller, async (tx) => {
     const seconds = await countAttempt(tx.db, [key], tx.now)
-    if (seconds > 0) throw tooManyAttempts(seconds)
+    if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   })
 
 /**
@@ -77,17 +77,17 @@ export async function authenticateWithCode(
   code: string,
 ): Promise<SessionVerification> {
   const {accountId} = session
-  const key = isAppCode(code)
+  const key = isAuthenticatorAppCode(code)
     ? buildRateLimitKey(deps, 'code', `app ${accountId}`)
     : buildRateLimitKey(deps, 'code', `recovery ${accountId} ${toClientNetwork(caller.address ?? '')}`)
   await enforceRateLimit(deps, caller, key)
   return transact(deps, caller, async (tx) => {
     const factors = await lockSessionFactors(tx, session)
-    const message = isAppCode(code)
+    const message = isAuthenticatorAppCode(code)
       ? await consumeAppCode(deps, tx, factors, code)
       : await consumeRecoveryCode(tx, factors, code)
     await clearFailedAttempts(tx.db, [key], [], tx.now)
-    recordSignInMethod(tx, session, isAppCode(code) ? 'app' : 'recovery')
+    recordSignInMethod(tx, session, isAuthenticatorAppCode(code) ? 'app' : 'recovery')
     return {...(await markSessionVerified(tx, session)), ...(message && {flash: message})}
   })
 }
@@ -98,7 +98,7 @@ async function consumeAppCode({keys}: Deps, tx: Tx, factors: AccountFactor[], co
   const step = key ? findTotpStep(key, code, tx.now) : null
   if (!app || step === null) throw invalidField('code', 'factor.problem.wrongCode')
   if (step <= (app.lastStep ?? 0)) throw invalidField('code', 'factor.problem.usedCode')
-  await changeFactor(tx.db, app.id, {lastStep: step, usedAt: tx.now})
+  await updateSecondFactor(tx.db, app.id, {lastStep: step, usedAt: tx.now})
   return null
 }
 
@@ -124,7 +124,7 @@ export async function authenticateWithPasskey(
   const factors = await lockSessionFactors(tx, session)
   const signer = passkeyChallenge && (await verifyPasskeySignature(answer, passkeyChallenge, factors))
   if (!signer) throw invalidField('', 'factor.problem.wrongPasskey')
-  await changeFactor(tx.db, signer.id, {credential: signer.credential, usedAt: tx.now})
+  await updateSecondFactor(tx.db, signer.id, {credential: signer.credential, usedAt: tx.now})
   recordSignInMethod(tx, session, 'passkey')
   return markSessionVerified(tx, session)
 }

@@ -3,8 +3,8 @@
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, newId, orNotFound} from '#lib'
-import {mailLink, queueMail} from '#services/mail'
-import {accountById, visibleAccount} from '../account/account.store.ts'
+import {buildAbsoluteMailUrl, queueMail} from '#services/mail'
+import {accountById, findVisibleAccount} from '../account/account.store.ts'
 import {buildAccountAccessAlert, determineRecoveryConfirmer} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry, passwordLinkState} from '../link/account-link.ts'
 import {assertHumanActor, type ConfirmationOverride, checkConfirmer} from '../second-person/second-person.ts'
@@ -19,14 +19,14 @@ import type {FactorReset} from './tables.ts'
  * @throws Refusal forbidden for the caller's own account; conflict if the account has no factor or a reset is already
  * pending
  */
-export async function resetFactor(
+export async function resetSecondFactors(
   deps: Deps,
   tx: Tx,
   accountId: string,
   reason: string,
   override: ConfirmationOverride = {},
 ) {
-  const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
+  const account = orNotFound(await findVisibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('factor.problem.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -61,7 +61,7 @@ async function applyReset(deps: Deps, tx: Tx, {accountId, reason, waived, awaits
 async function warnOwner(deps: Deps, tx: Tx, accountId: string, state: 'waits' | 'done'): Promise<void> {
   const t = translator((await accountById(tx.db, accountId))?.lang ?? 'th')
   const subject = t(`factor.reset.${state}`, {at: tx.now})
-  const text = [subject, t('factor.reset.advice'), mailLink(deps, mfaPaths.own)].join('\n\n')
+  const text = [subject, t('factor.reset.advice'), buildAbsoluteMailUrl(deps, mfaPaths.own)].join('\n\n')
   await queueMail(tx, deps, {to: {accountId}, subject, text})
 }
 

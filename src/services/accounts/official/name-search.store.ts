@@ -2,7 +2,7 @@
 
 import {type SqlBool, sql} from 'kysely'
 import {createBucketIndex, type Reader, withoutIndex} from '#core'
-import {fullName, nameMatcher, numberKey, searchText} from '#thai'
+import {buildNormalisedSearchText, createPersonNameMatcher, fullName, toIdentifierComparisonKey} from '#thai'
 
 export type OfficialNameMatch = {
   id: string
@@ -23,15 +23,15 @@ const maxIndexedNames = 20
 const maxBuckets = 5000
 
 /** The search index of the register. The personnel module writes it. */
-export const officialIndex = createBucketIndex('officialTrigram')
+export const officialSearchIndex = createBucketIndex('officialTrigram')
 
 /**
  * Finds the search index buckets that may contain any of these substrings. Returns null if all officials must be read.
  */
 async function findCandidateBuckets(db: Reader, parts: string[]): Promise<number[] | null> {
-  if (parts.length > maxIndexedNames || parts.includes('') || officialIndex.hasUnwritten(db)) return null
+  if (parts.length > maxIndexedNames || parts.includes('') || officialSearchIndex.hasUnwritten(db)) return null
   const buckets = new Set<number>()
-  for (const part of new Set(parts)) for (const bucket of await officialIndex.find(db, part)) buckets.add(bucket)
+  for (const part of new Set(parts)) for (const bucket of await officialSearchIndex.find(db, part)) buckets.add(bucket)
   return buckets.size > maxBuckets ? null : [...buckets]
 }
 
@@ -49,7 +49,9 @@ export async function findOfficialsByName(
   // whereas the ending matches the personnel register.
   const endings = texts.map(
     (text) =>
-      /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]{0,9}$)/u.exec(searchText(splitNameAndPositionNumber(text).name))?.[0] ?? '',
+      /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]{0,9}$)/u.exec(
+        buildNormalisedSearchText(splitNameAndPositionNumber(text).name),
+      )?.[0] ?? '',
   )
   const buckets = await findCandidateBuckets(db, endings)
   const rows = await db
@@ -75,11 +77,15 @@ export async function findOfficialsByName(
       query.where((eb) => eb.or(endings.map((ending) => eb('official.searchText', 'like', `%${ending}%`)))),
     )
     .execute()
-  const bearersOf = nameMatcher(rows.sort((a, b) => (a.id < b.id ? -1 : 1)))
+  const bearersOf = createPersonNameMatcher(rows.sort((a, b) => (a.id < b.id ? -1 : 1)))
   function meantBy(text: string): OfficialNameMatch[] {
     const {name, positionNumber: post} = splitNameAndPositionNumber(text)
     const holders =
-      post === null ? [] : bearersOf(name).filter((row) => numberKey(row.positionNumber ?? '') === numberKey(post))
+      post === null
+        ? []
+        : bearersOf(name).filter(
+            (row) => toIdentifierComparisonKey(row.positionNumber ?? '') === toIdentifierComparisonKey(post),
+          )
     return [...bearersOf(text), ...holders].map(({id, unitId, positionNumber, positionTitle, ...person}) => ({
       id,
       name: fullName(person),

@@ -4,7 +4,7 @@
 import {sql} from 'kysely'
 import {cachedQuery, columnMatchesSearch, type Reader, readInBatches} from '#core'
 import {pluckIds} from '#lib'
-import {fullName, inThaiOrder} from '#thai'
+import {compareThaiText, fullName} from '#thai'
 
 export type LinkableOfficial = {
   id: string
@@ -99,7 +99,7 @@ export async function listOpenUnitNames(db: Reader, day: string): Promise<{id: s
     .where((where) => where.or([where('closedOn', 'is', null), where('closedOn', '>', day)]))
     .execute()
   const names = await unitNames(db, pluckIds(rows))
-  return rows.map(({id, name}) => ({id, name: names.get(id) ?? name})).sort((a, b) => inThaiOrder(a.name, b.name))
+  return rows.map(({id, name}) => ({id, name: names.get(id) ?? name})).sort((a, b) => compareThaiText(a.name, b.name))
 }
 
 /** Returns unit names by id. A name that several units share is followed by the name of the parent office. */

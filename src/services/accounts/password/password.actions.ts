@@ -1,17 +1,17 @@
 import {type Caller, type Deps, transact} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {accountById, findPasswordHash, updateOwnAccount} from '../account/account.store.ts'
-import {endPasswordLinks, findPasswordLinkByToken, markPasswordLinkUsed} from '../link/account-link.store.ts'
+import {findPasswordLinkByToken, markPasswordLinkUsed, revokePasswordLinks} from '../link/account-link.store.ts'
 import {passwordLinkState} from '../link/account-link.ts'
 import {endAccountSessions} from '../session/session.store.ts'
-import {addDeviceMark} from '../sign-in/known-device.ts'
+import {addAccountToKnownDeviceCookie} from '../sign-in/known-device.ts'
 import {
   type BrowserInfo,
   buildOwnerCaller,
   buildRateLimitKey,
   type SignInResult,
   startSession,
-  tooManyAttempts,
+  tooManyAttemptsRefusal,
 } from '../sign-in/sign-in.actions.ts'
 import {clearFailedAttempts, countAttempt} from '../sign-in/sign-in-failure.store.ts'
 import {hashPassword, verifyPassword} from './password.ts'
@@ -20,17 +20,17 @@ import {hashPassword, verifyPassword} from './password.ts'
  * Builds the error for an unusable password setup link. It does not reveal whether the link is unknown, used, revoked
  * or expired.
  */
-export const unusableLinkRefusal = () => new Refusal('not-found', {key: 'identity.link.gone'})
+export const unusablePasswordLinkRefusal = () => new Refusal('not-found', {key: 'identity.link.gone'})
 
 /**
  * Loads a token's password setup link with its account, provided that the link can be used now.
  * @throws Refusal not-found; conflict while the link awaits a second person's confirmation
  */
-export async function requireUsableLink(deps: Deps, token: string) {
+export async function requireUsablePasswordLink(deps: Deps, token: string) {
   const link = await findPasswordLinkByToken(deps.db, token)
   const state = link ? passwordLinkState(link, deps.clock.now()) : 'ended'
   if (link && state === 'waiting') throw new Refusal('conflict', {key: 'identity.link.waits'})
-  if (!link || state !== 'open') throw unusableLinkRefusal()
+  if (!link || state !== 'open') throw unusablePasswordLinkRefusal()
   return link
 }
 
@@ -42,14 +42,14 @@ export async function setPasswordByLink(
   password: string,
   browser: BrowserInfo,
 ): Promise<SignInResult> {
-  const link = await requireUsableLink(deps, token)
+  const link = await requireUsablePasswordLink(deps, token)
   const passwordHash = await hashPassword(password)
   const owner = {id: link.accountId, name: link.name, officialId: link.officialId, passwordHash}
   return transact(deps, buildOwnerCaller(caller, owner), async (tx) => {
-    if (!(await markPasswordLinkUsed(tx.db, link.id, tx.now))) throw unusableLinkRefusal()
+    if (!(await markPasswordLinkUsed(tx.db, link.id, tx.now))) throw unusablePasswordLinkRefusal()
     await updateOwnAccount(tx.db, owner.id, {passwordHash})
     await endAccountSessions(tx.db, owner.id)
-    await endPasswordLinks(tx.db, owner.id, tx.now)
+    await revokePasswordLinks(tx.db, owner.id, tx.now)
     tx.record({type: 'identity.account.link-used', subject: 'Account', subjectId: owner.id})
     return startSession(deps, tx, owner, browser)
   })
@@ -67,7 +67,7 @@ export async function changePassword(deps: Deps, caller: Caller, change: Passwor
   const key = buildRateLimitKey(deps, 'code', `old password ${accountId}`)
   await transact(deps, {...caller, submission: null}, async (tx) => {
     const seconds = await countAttempt(tx.db, [key], tx.now)
-    if (seconds > 0) throw tooManyAttempts(seconds)
+    if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   })
   const right = await verifyPassword(await findPasswordHash(deps.db, accountId), oldPassword)
   const passwordHash = right ? await hashPassword(password) : null
@@ -80,9 +80,9 @@ export async function changePassword(deps: Deps, caller: Caller, change: Passwor
     await clearFailedAttempts(tx.db, [key], [], tx.now)
     await updateOwnAccount(tx.db, accountId, {passwordHash})
     await endAccountSessions(tx.db, accountId, sessionId)
-    await endPasswordLinks(tx.db, accountId, tx.now)
+    await revokePasswordLinks(tx.db, accountId, tx.now)
     tx.record({type: 'identity.account.password-changed', subject: 'Account', subjectId: accountId})
     return '/account'
   })
-  return addDeviceMark(deps.keys, marks, {id: accountId, passwordHash})
+  return addAccountToKnownDeviceCookie(deps.keys, marks, {id: accountId, passwordHash})
 }

@@ -2,8 +2,8 @@ import {type Alert, loadRecordEvents, type NewEvent, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import type {ResponsibilityTransfer} from '#services/handover'
 import {addDays, type Day} from '#thai'
-import {accountById, hasOtherRoleHolder, invalidateAbility, visibleAccount} from '../account/account.store.ts'
-import {endPasswordLinks, listOpenPasswordLinks} from '../link/account-link.store.ts'
+import {accountById, findVisibleAccount, hasOtherRoleHolder, invalidateAbility} from '../account/account.store.ts'
+import {listOpenPasswordLinks, revokePasswordLinks} from '../link/account-link.store.ts'
 import {unitNames} from '../official/person.store.ts'
 import {hasPeerConfirmer} from '../second-person/peer-scope.store.ts'
 import {wasPasswordLinkUsedAfter} from '../second-person/second-person.store.ts'
@@ -17,7 +17,7 @@ import {
   canRefuseGrant,
   checkConfirmer,
   decideConfirmationRequirement,
-  hasSecondPerson,
+  hasAvailableSecondApprover,
 } from '../second-person/second-person.ts'
 import type {RoleGrantTable} from '../tables.ts'
 import {
@@ -54,7 +54,7 @@ type GrantOptions = ConfirmationOverride & {inBatch?: boolean}
  * overlapping period
  */
 export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how: GrantOptions = {}): Promise<string> {
-  const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
+  const account = orNotFound(await findVisibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId})
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -73,7 +73,7 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
   const alert = isQuiet ? undefined : await buildAccessGainAlert(tx, accountId, key, roleMessageValues(grant))
   const id = await writeGrant(tx, accountId, grant, second, alert)
   if ((isPrivilegedRole(grant.role) && account.hasPassword) || (await hasLinkFromHr(tx, accountId)))
-    await endPasswordLinks(tx.db, accountId, tx.now)
+    await revokePasswordLinks(tx.db, accountId, tx.now)
   return id
 }
 
@@ -82,7 +82,8 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
  * the signed appointment order, or another user with the same role.
  */
 const hasConfirmer = async (tx: Tx, accountId: string, grant: NewGrant): Promise<boolean> =>
-  (await hasSecondPerson(tx, secondPersonRoles, accountId)) || hasPeerConfirmer(tx, grant.role, [grant], accountId)
+  (await hasAvailableSecondApprover(tx, secondPersonRoles, accountId)) ||
+  hasPeerConfirmer(tx, grant.role, [grant], accountId)
 
 /**
  * Whether the account has an unused password setup link issued by HR rather than an administrator. HR may issue links
@@ -215,7 +216,7 @@ export async function confirmGrant(
  * Rejects a role grant as the second person. A pending role never takes effect, and a role that took effect without
  * confirmation ends.
  */
-export async function refuseGrant(
+export async function rejectRoleGrant(
   tx: Tx,
   id: string,
   {version, reason}: ExpectedVersion & {reason: string},
@@ -309,7 +310,7 @@ export async function undoGrantHandover(tx: Tx, {id, to, day, reason}: Responsib
       await revokeGrant(tx, other.id, {version: other.version, reason, orderNumber: reason})
 }
 
-export type EndedDuty = {
+export type OfficialPostEnding = {
   on: Day
   reason: string
   officialId: string
@@ -334,7 +335,7 @@ export type EndedDuty = {
 export async function revokeGrantsForEndedDuty(
   tx: Tx,
   accountId: string,
-  {on, stays, reason, officialId, enteredBy}: EndedDuty,
+  {on, stays, reason, officialId, enteredBy}: OfficialPostEnding,
 ): Promise<void> {
   const unrevoked = (await lockUnrevokedGrants(tx.db, accountId)).filter(
     (grant) =>
@@ -362,7 +363,7 @@ export async function revokeGrantsForEndedDuty(
  */
 export async function secureAccountBeforeRestore(tx: Tx, accountId: string, sinceEventId: string): Promise<boolean> {
   if (await wasPasswordLinkUsedAfter(tx.db, accountId, sinceEventId)) return false
-  await endPasswordLinks(tx.db, accountId, tx.now)
+  await revokePasswordLinks(tx.db, accountId, tx.now)
   return true
 }
 

@@ -75,7 +75,7 @@ export type GrantRow = Awaited<ReturnType<typeof buildGrantRows>>[number]
  * Builds a warning that lists an account's current roles granted over an unexpected type of unit, such as an agency
  * role granted over the whole province. Each item links to its role assignment. Returns null if there are none.
  */
-export async function unusualScopesNotice({db, clock}: Deps, grants: RoleGrantTable[], t: Translate) {
+export async function buildUnusualRoleScopeWarning({db, clock}: Deps, grants: RoleGrantTable[], t: Translate) {
   const current = grants.filter((grant) => grant.scopeKind === 'unit' && !isOver(grantState(grant, clock.today())))
   const items = []
   for (const {id, role, scopeId} of current)

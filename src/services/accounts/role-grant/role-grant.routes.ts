@@ -2,7 +2,7 @@ import {can, type Deps, type Translate, type Tx} from '#core'
 import {forbidden, invalid, orNotFound, pluckIds} from '#lib'
 import {type Ctx, field, formGroup, type Input, idParam, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
-import {reasonField, removalFields, removalWidgets} from '../account/account.fields.ts'
+import {accessRemovalFields, buildRoleRemovalWidgets, reasonField} from '../account/account.fields.ts'
 import {accountCrumbs} from '../account/account.page.ts'
 import {loadRequestedAccount} from '../account/account.routes.ts'
 import type {Account} from '../account/account.store.ts'
@@ -10,7 +10,7 @@ import {buildAccountFormView} from '../form-page.ts'
 import {listOpenUnitNames, personById} from '../official/person.store.ts'
 import {canRefuseGrant} from '../second-person/second-person.ts'
 import type {RoleGrantTable} from '../tables.ts'
-import {confirmGrant, grantRole, refuseGrant, revokeGrant} from './role-grant.actions.ts'
+import {confirmGrant, grantRole, rejectRoleGrant, revokeGrant} from './role-grant.actions.ts'
 import {buildGrantRows, grantPage} from './role-grant.page.ts'
 import {findVisibleGrant, listVisibleAccountGrants} from './role-grant.store.ts'
 import {
@@ -49,7 +49,7 @@ export const grantFields = {
  * Builds the grant form's widgets: the selectable units, and the unit that is prefilled for this official when each
  * role is chosen.
  */
-export async function grantWidgets({db, clock}: Deps, officialId: string | null) {
+export async function buildRoleGrantFormWidgets({db, clock}: Deps, officialId: string | null) {
   const options = (await listOpenUnitNames(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
   return {
     role: {fills: await proposeRoleScopes(db, officialId, clock.today())},
@@ -81,7 +81,7 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     postTo: '/accounts/:id/grants',
     load: (ctx) => loadGrantee(ctx, deps),
     fields: grantFields,
-    widgets: ({officialId}) => grantWidgets(deps, officialId),
+    widgets: ({officialId}) => buildRoleGrantFormWidgets(deps, officialId),
     values: () => ({fromDay: deps.clock.today()}),
     questions: ({id}, input) => listGrantWarnings(deps, id, input),
     view: 'accounts/role-grant/form',
@@ -128,20 +128,20 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   })
   form('refused', {
     ...withReason('refusal'),
-    run: (tx, {id}, input, {version}) => refuseGrant(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => rejectRoleGrant(tx, id, {...input, version}),
   })
   form('revoked', {
     ...withReason('revocation'),
     fields: {
       lastDay: field.plannedDay({label: 'identity.grant.lastDay', help: 'identity.grant.lastDayHelp', optional: true}),
       isMistake: field.checkbox({label: 'identity.grant.isMistake'}),
-      ...removalFields,
+      ...accessRemovalFields,
     },
     check: (input, grant) => validateGrantEndDate(grant, input, deps.clock.today()),
     questions: (grant, {lastDay}) =>
       checkSignaturesAfterEndDate(deps.db, {...grant, office: grant.role, mandateId: null}, lastDay),
     widgets: (grant, _t, _ctx, state) =>
-      removalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),
+      buildRoleRemovalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),
     run: (tx, {id}, input, {version}) => revokeGrant(tx, id, {...input, version}),
     redirect: (_, {accountId}) => `/accounts/${accountId}`,
   })

@@ -59,7 +59,7 @@ export async function listRoleHolderIds(db: Reader, role: Role, day: string): Pr
 }
 
 /** Lists every grant ever made of these roles, with the holder's account details, latest start date first. */
-export const grantsOfRoles = cachedQuery((db: Reader, {roles}: {roles: readonly Role[]}) =>
+export const listGrantsForRoles = cachedQuery((db: Reader, {roles}: {roles: readonly Role[]}) =>
   db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
@@ -75,14 +75,14 @@ export const grantsOfRoles = cachedQuery((db: Reader, {roles}: {roles: readonly 
  * Lists the grants of a role that were held on a date, even if the role has since ended or the account has been closed.
  */
 export const listGrantsHeldOn = async (db: Reader, role: Role, day: string) =>
-  (await grantsOfRoles(db, {roles: [role]})).filter((grant) => isGrantHeldOn(grant, day))
+  (await listGrantsForRoles(db, {roles: [role]})).filter((grant) => isGrantHeldOn(grant, day))
 
 export const grantsOfAccount = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).orderBy('id'),
 )
 
 /** The days after `from`, up to `to`, on which somebody began to hold a role. */
-export async function roleStartDays(db: Reader, role: Role, from: string, to: string): Promise<string[]> {
+export async function listRoleStartDates(db: Reader, role: Role, from: string, to: string): Promise<string[]> {
   const rows = await db
     .selectFrom('roleGrant')
     .select('fromDay')
@@ -160,7 +160,7 @@ const hasUnconfirmed = createRowPrecheck((db) =>
 )
 
 /** Lists the pending role grants that the user may confirm on a date, oldest first. */
-export const grantsToConfirm = async (
+export const listRoleGrantsToConfirm = async (
   db: Reader,
   ability: Ability,
   day: string,

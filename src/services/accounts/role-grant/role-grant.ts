@@ -44,7 +44,7 @@ export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies
 export const provincialHrRoles = ['hr-head', 'hr-officer'] as const satisfies Role[]
 
 /** The roles that are notified when a role grant is confirmed from a signed order. */
-export const signerOfficeRoles = [...confirmingRoles, 'front-office'] as const satisfies Role[]
+export const rolesNotifiedOfGrantByOrder = [...confirmingRoles, 'front-office'] as const satisfies Role[]
 
 /**
  * The roles that can confirm role grants, on screen or from a signed order. The initial setup period ends when a holder

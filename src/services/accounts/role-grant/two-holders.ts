@@ -3,12 +3,12 @@
 import {type Reader, type Role, rowById} from '#core'
 import type {Message} from '#lib'
 import type {ReadTasks} from '#services/tasks'
-import {grantsOfRoles} from './role-grant.store.ts'
+import {listGrantsForRoles} from './role-grant.store.ts'
 import {getGrantEndDate, grantPeriodsOverlap, grantState} from './role-grant.ts'
 
 const headRoles: readonly Role[] = ['governor', 'head-of-office', 'chief-auditor', 'unit-head']
 
-type Grant = Awaited<ReturnType<typeof grantsOfRoles>>[number]
+type Grant = Awaited<ReturnType<typeof listGrantsForRoles>>[number]
 type Term = Pick<Grant, 'accountId' | 'role' | 'scopeId' | 'fromDay' | 'toDay'>
 type PlacedTerm = Term & Pick<Grant, 'provinceId'>
 
@@ -24,7 +24,7 @@ const termsConflict = (one: PlacedTerm, other: PlacedTerm): boolean =>
 export async function listDuplicateHolderWarnings(db: Reader, term: Term): Promise<Message[]> {
   if (!headRoles.includes(term.role)) return []
   const provinceId = (await rowById(db, 'unit', term.scopeId ?? ''))?.provinceId ?? null
-  return (await grantsOfRoles(db, {roles: [term.role]}))
+  return (await listGrantsForRoles(db, {roles: [term.role]}))
     .map((other) => ({...other, toDay: getGrantEndDate(other)}))
     .filter((other) => other.closedAt === null && grantState(other, other.fromDay) !== 'refused')
     .filter((other) => (other.toDay ?? other.fromDay) >= other.fromDay && termsConflict({...term, provinceId}, other))
@@ -39,7 +39,7 @@ export async function listDuplicateHolderWarnings(db: Reader, term: Term): Promi
  * usually lacks an end date.
  */
 export const duplicateHolderTasks: ReadTasks = async ({db, clock}) => {
-  const grants = (await grantsOfRoles(db, {roles: headRoles})).filter(
+  const grants = (await listGrantsForRoles(db, {roles: headRoles})).filter(
     (grant) => grant.closedAt === null && ['in-force', 'coming'].includes(grantState(grant, clock.today())),
   )
   return grants.flatMap((grant, at) => {

@@ -12,7 +12,7 @@ import {factorResetPath} from '../mfa/mfa.ts'
 import {listFactorResetsToConfirm} from '../mfa/reset.store.ts'
 import {personById} from '../official/person.store.ts'
 import {buildGrantRows, formatActorName} from '../role-grant/role-grant.page.ts'
-import {grantsToConfirm, loadRolesByAccount} from '../role-grant/role-grant.store.ts'
+import {listRoleGrantsToConfirm, loadRolesByAccount} from '../role-grant/role-grant.store.ts'
 import type {AccountLinkTable} from '../tables.ts'
 
 const confirmationsPath = '/accounts/confirmations'
@@ -97,7 +97,12 @@ async function confirmationsPage(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
-  const grants = await buildGrantRows(deps, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
+  const grants = await buildGrantRows(
+    deps,
+    ability,
+    await listRoleGrantsToConfirm(db, ability, clock.today()),
+    ctx.state.lang,
+  )
   const links = await listPasswordLinksToConfirm(db, ability, clock)
   const resets = await listFactorResetsToConfirm(db, ability, clock)
   const names = await accountNames(

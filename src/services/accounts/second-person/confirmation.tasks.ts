@@ -1,14 +1,14 @@
-import {countTask, loadTaskItems, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, type ReadTasks} from '#services/tasks'
 import {accountNames} from '../account/account.store.ts'
 import {listPasswordLinksToConfirm} from '../link/account-link.store.ts'
 import {factorResetPath} from '../mfa/mfa.ts'
 import {listFactorResetsToConfirm} from '../mfa/reset.store.ts'
-import {grantsToConfirm} from '../role-grant/role-grant.store.ts'
+import {listRoleGrantsToConfirm} from '../role-grant/role-grant.store.ts'
 
 /** Lists the roles, password resets and second-factor resets that wait for the reader's confirmation. */
 export const confirmationTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const [grants, links, resets] = await Promise.all([
-    grantsToConfirm(db, ability, clock.today()),
+    listRoleGrantsToConfirm(db, ability, clock.today()),
     listPasswordLinksToConfirm(db, ability, clock),
     listFactorResetsToConfirm(db, ability, clock),
   ])
@@ -34,7 +34,7 @@ export const confirmationTasks: ReadTasks = async ({db, clock}, {ability}) => {
       })),
     ]
   })
-  return countTask('identity.confirmation.tile', accountIds.length, '/accounts/confirmations', {
+  return buildSummaryTask('identity.confirmation.tile', accountIds.length, '/accounts/confirmations', {
     notice: 'decide',
     ...named,
   })

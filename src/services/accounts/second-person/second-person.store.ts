@@ -45,7 +45,7 @@ export const wasPasswordLinkUsedAfter = async (db: Reader, accountId: string, ev
     .executeTakeFirst())
 
 /** Lists the accounts of the oversight officers and deputy governors on a date. */
-export const overseerAccounts = (db: Reader, day: string) =>
+export const listOversightOfficerAccounts = (db: Reader, day: string) =>
   db
     .selectFrom('account')
     .select(['id as accountId', 'officialId', 'name'])

@@ -3,7 +3,7 @@
 
 import {type Ability, type Alert, can, hasRole, type Reader, type Role, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {hasUncheckedRole, initialOverseerRoles} from '#services/alerts'
+import {hasUnverifiedRoleGrant, initialOverseerRoles} from '#services/alerts'
 import {accountById, hasOtherRoleHolder} from '../account/account.store.ts'
 import {protectedRoles, toRoleMessages} from '../role-grant/role-grant.ts'
 import type {ConfirmationWaiver, RoleGrantTable} from '../tables.ts'
@@ -24,8 +24,11 @@ export type ConfirmationOverride = {alone?: boolean | undefined}
  * Whether a holder of one of the roles, other than the actor and the account's owner, could confirm. Users who have
  * never signed in do not count, because they may never do so.
  */
-export const hasSecondPerson = (tx: Tx, roles: readonly Role[], accountId: string | null): Promise<boolean> =>
-  hasOtherRoleHolder(tx.db, roles, [accountId, tx.actor.accountId], tx.today, {used: true})
+export const hasAvailableSecondApprover = (
+  tx: Tx,
+  roles: readonly Role[],
+  accountId: string | null,
+): Promise<boolean> => hasOtherRoleHolder(tx.db, roles, [accountId, tx.actor.accountId], tx.today, {used: true})
 
 /**
  * Decides whether a change awaits a second person or confirmation is waived. It is waived during initial setup if no
@@ -84,7 +87,7 @@ export function assertHumanActor(tx: Tx): void {
  */
 export const canRefuseGrant = async (db: Reader, ability: Ability, grant: RoleGrantTable): Promise<boolean> =>
   can(ability, 'confirm', 'RoleGrant', grant) ||
-  (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUncheckedRole(db, grant.accountId)))
+  (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUnverifiedRoleGrant(db, grant.accountId)))
 
 /**
  * Checks that the current user may give a second person's approval. If nobody ever verified the user's own role, the
@@ -95,9 +98,9 @@ export const canRefuseGrant = async (db: Reader, ability: Ability, grant: RoleGr
  * @throws Refusal conflict
  */
 export async function checkConfirmer(tx: Tx, accountId: string, what: string): Promise<Alert | undefined> {
-  if (!(await hasUncheckedRole(tx.db, tx.actor.accountId))) return undefined
+  if (!(await hasUnverifiedRoleGrant(tx.db, tx.actor.accountId))) return undefined
   const own = initialOverseerRoles.filter((role) => hasRole(tx.actor, role))
-  if (await hasSecondPerson(tx, own.length > 0 ? own : initialOverseerRoles, null))
+  if (await hasAvailableSecondApprover(tx, own.length > 0 ? own : initialOverseerRoles, null))
     throw conflict('identity.grant.unchecked')
   return buildAccountAlert(tx, accountId, 'identity.alert.confirmed', {what: {key: what}})
 }

@@ -1,7 +1,7 @@
 // Finds the caller from the session cookie: session, account, grants, ability. The session is looked up on every
 // request.
 
-import {awaitBriefly, buildAbility, type Deps, type Module, mandateAgencyKey} from '#core'
+import {awaitWriteOrContinueInBackground, buildAbility, type Deps, type Module, mandateAgencyKey} from '#core'
 import {Refusal} from '#lib'
 import {chosenLang, type Middleware, readCookie} from '#web'
 import {cachedCaller} from '../account/account-actor.ts'
@@ -27,7 +27,7 @@ export function authenticate(deps: Deps): Middleware {
       ctx.state.lang = chosenLang(ctx) ?? session.lang
       return next()
     }
-    if (!wasSeenRecently(session.lastSeenAt, now)) await awaitBriefly(deps, touch(session, now))
+    if (!wasSeenRecently(session.lastSeenAt, now)) await awaitWriteOrContinueInBackground(deps, touch(session, now))
     const {id, name, lang, officialId, sessionId} = session
     const found = await cachedCaller(deps, session, today)
     ctx.state.account = {id, name, lang, officialId, sessionId}

@@ -15,7 +15,7 @@ import {
 import {requireSignedInAccount} from '../account/own-account.routes.ts'
 import {endOwnSession, signOutEverywhere} from '../sign-in/sign-in.actions.ts'
 import {describeDevice} from './device.ts'
-import {listActiveSessions, sessionLimits} from './session.store.ts'
+import {listActiveSessions, loadSessionTimeouts} from './session.store.ts'
 import {clearSessionCookie} from './session-cookie.ts'
 
 /** Registers the page on which users see their sessions and end one or all of them. */
@@ -74,7 +74,7 @@ async function sessionsPage(ctx: Ctx, deps: Deps) {
   })
   return {
     ...pageHead(t('identity.session.title'), {label: t('layout.account'), href: '/account'}),
-    lead: t('identity.session.lead', await sessionLimits(deps.db, today)),
+    lead: t('identity.session.lead', await loadSessionTimeouts(deps.db, today)),
     items,
     next: null,
     total: items.length,

@@ -9,7 +9,7 @@ import type {Day} from '#thai'
 type SessionLimits = {idleHours: number; absoluteHours: number}
 
 /** Reads the office's session timeouts in force on a date. They apply to every session, whenever it began. */
-export const sessionLimits = async (db: Reader, today: Day): Promise<SessionLimits> => ({
+export const loadSessionTimeouts = async (db: Reader, today: Day): Promise<SessionLimits> => ({
   idleHours: await readSetting(db, 'sessions.idleHours', today),
   absoluteHours: await readSetting(db, 'sessions.absoluteHours', today),
 })
@@ -161,7 +161,7 @@ export const recentlySeenAccounts = (db: Reader, limit: number) =>
 
 /** The sessions of an account that can still be used, last used first. */
 export async function listActiveSessions(db: Reader, accountId: string, {now, today}: Instant) {
-  const {idleHours, absoluteHours} = await sessionLimits(db, today)
+  const {idleHours, absoluteHours} = await loadSessionTimeouts(db, today)
   return db
     .selectFrom('session')
     .select(['id', 'createdAt', 'lastSeenAt', 'address', 'agent'])
@@ -195,7 +195,7 @@ export const endSessionByToken = (db: Writer, token: string) =>
 
 /** Removes expired sessions and returns how many. */
 export async function removeEndedSessions(db: Writer, {now, today}: Instant): Promise<number> {
-  const {idleHours, absoluteHours} = await sessionLimits(db, today)
+  const {idleHours, absoluteHours} = await loadSessionTimeouts(db, today)
   const {numDeletedRows} = await db
     .deleteFrom('session')
     .where((where) =>

@@ -10,7 +10,7 @@ import {
   buildRateLimitKey,
   type SignInResult,
   startSession,
-  tooManyAttempts,
+  tooManyAttemptsRefusal,
 } from '../sign-in/sign-in.actions.ts'
 import {clearFailedAttempts, countAttempt, type RateLimitKey} from '../sign-in/sign-in-failure.store.ts'
 
@@ -81,7 +81,7 @@ export async function confirmSetupCode(deps: Deps, caller: Caller, code: string)
   const key = buildRateLimitKey(deps, 'code', `setup ${toClientNetwork(caller.address ?? '')}`)
   await transact(deps, {...caller, submission: null}, async (tx) => {
     const seconds = await countAttempt(tx.db, [key], tx.now)
-    if (seconds > 0) throw tooManyAttempts(seconds)
+    if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   })
   if (!isSetupCode(deps.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
   return key

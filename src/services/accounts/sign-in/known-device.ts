@@ -27,7 +27,11 @@ export function findKnownDeviceId(keys: Pick<Keys, 'index'>, cookie: string | un
 }
 
 /** Returns the known-device cookie's value with this account's signed device id added or moved to the front. */
-export function addDeviceMark(keys: Pick<Keys, 'index'>, cookie: string | undefined, owner: Owner): string {
+export function addAccountToKnownDeviceCookie(
+  keys: Pick<Keys, 'index'>,
+  cookie: string | undefined,
+  owner: Owner,
+): string {
   const device = findKnownDeviceId(keys, cookie, owner) ?? randomBytes(9).toString('hex')
   const mark = `${device}.${signature(keys, device, owner)}`
   const others = (cookie ?? '')

@@ -1,10 +1,10 @@
 import {buildAbility, type Caller, type Deps, type Tx, transact} from '#core'
 import {blindIndex, notFound, Refusal, toClientNetwork} from '#lib'
-import {accountToSignIn, updateOwnAccount} from '../account/account.store.ts'
+import {findAccountWithPasswordHash, updateOwnAccount} from '../account/account.store.ts'
 import {needsSecondFactorStep} from '../mfa/mfa.store.ts'
 import {verifyPassword} from '../password/password.ts'
 import {endAccountSessions, endSession, endSessionByToken, openSession} from '../session/session.store.ts'
-import {addDeviceMark, findKnownDeviceId} from './known-device.ts'
+import {addAccountToKnownDeviceCookie, findKnownDeviceId} from './known-device.ts'
 import {attackFailureThreshold, type BackoffPolicy, signInRateLimits} from './sign-in.ts'
 import {clearFailedAttempts, countAttempt, countRecentFailures, type RateLimitKey} from './sign-in-failure.store.ts'
 
@@ -17,7 +17,7 @@ export type SignInResult = {token: string; marks: string; accountId: string}
 type Owner = {id: string; name: string; officialId: string | null; passwordHash: string | null}
 
 /** Builds the `too-many` error, which states how long to wait before the next attempt. */
-export const tooManyAttempts = (seconds: number) =>
+export const tooManyAttemptsRefusal = (seconds: number) =>
   new Refusal(
     'too-many',
     seconds < 60
@@ -54,7 +54,7 @@ export async function signIn(
   browser: BrowserInfo,
   admit: (tx: Tx, owner: Owner) => Promise<void>,
 ): Promise<SignInResult> {
-  const account = await accountToSignIn(deps.db, accountName)
+  const account = await findAccountWithPasswordHash(deps.db, accountName)
   const device = account ? findKnownDeviceId(deps.keys, browser.marks, account) : null
   const keys = await transact(deps, caller, (tx) => countSignIn(deps, tx, accountName, device))
   const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
@@ -79,7 +79,7 @@ async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: stri
   const own = device === null ? [{...pair, limit}] : [buildRateLimitKey(deps, 'device', device)]
   const shared = device === null ? [buildRateLimitKey(deps, 'address', network), account] : []
   const seconds = await countAttempt(tx.db, [...own, ...shared], tx.now)
-  if (seconds > 0) throw tooManyAttempts(seconds)
+  if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   return {own, shared}
 }
 
@@ -105,7 +105,7 @@ export async function startSession(
   const atGate = gated && (await needsSecondFactorStep(tx.db, owner.id, tx))
   const token = await openSession(tx.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
   await recordSignIn(tx, owner.id)
-  return {token, marks: addDeviceMark(deps.keys, marks, owner), accountId: owner.id}
+  return {token, marks: addAccountToKnownDeviceCookie(deps.keys, marks, owner), accountId: owner.id}
 }
 
 /**

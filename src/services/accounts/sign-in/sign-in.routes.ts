@@ -13,7 +13,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {buildDemoChoices, followBrowserLanguage} from '../demo/demo.routes.ts'
+import {buildDemoStartPageModel, followBrowserLanguage} from '../demo/demo.routes.ts'
 import {addLanguageToPath, buildRefusalNotice} from '../form-page.ts'
 import {appendReturnPath, mfaPaths} from '../mfa/mfa.ts'
 import {clearSessionCookie, readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
@@ -95,6 +95,6 @@ async function signInPage(ctx: Ctx, deps: Deps, formState: FormState) {
     refused: buildRefusalNotice(formState, t),
     why: formState.values ? null : signInReason(ctx),
     folded: (deps.config.demo || signOn?.only === true) && formState.values === null,
-    ...(deps.config.demo ? await buildDemoChoices(deps, t) : {demo: null}),
+    ...(deps.config.demo ? await buildDemoStartPageModel(deps, t) : {demo: null}),
   }
 }

@@ -5,7 +5,7 @@ import type {Deps, IdentityProvider} from '#core'
 import {newId, newToken, readJson, seal, unseal} from '#lib'
 import {type Ctx, readCookie} from '#web'
 import {setAuthCookie} from '../session/session-cookie.ts'
-import {authorizationUrl, type OidcChecks} from './provider.ts'
+import {buildOidcAuthorizationUrl, type OidcChecks} from './provider.ts'
 import type {SignOnMatch} from './sign-on.actions.ts'
 
 /**
@@ -66,7 +66,7 @@ export async function redirectToProvider(
   {to, ...more}: Pick<SignOnAttempt, 'to' | 'trialOf' | 'linkTo'>,
 ) {
   const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
-  const url = await authorizationUrl(provider, signOnRedirectUri(ctx, deps), checks)
+  const url = await buildOidcAuthorizationUrl(provider, signOnRedirectUri(ctx, deps), checks)
   setSignOnCookie(ctx, deps, {...checks, ...more, id: newId(), to: to.length > maxReturnPathLength ? '/' : to})
   ctx.status = 303
   ctx.redirect(url)

@@ -1,7 +1,7 @@
 // Single sign-on through an OpenID Connect provider. The client library is loaded on first use.
 import {canSome, type Module, signOnProvider} from '#core'
 import {formRoute} from '#web'
-import {unlinkIdentitiesOnOwnerChange, unlinkUnprovenRoleHolders} from './sign-on.actions.ts'
+import {unlinkIdentitiesOnOwnerChange, unlinkUnverifiedSignOnOfRoleHolders} from './sign-on.actions.ts'
 
 const routes = () => import('./sign-on.routes.ts')
 const ownLink = () => import('./own-link.routes.ts')
@@ -20,9 +20,12 @@ export const signOn: Module = {
   pages: {
     under: ['sign-on', 'account'],
     async read() {
-      const [{signOnTrialRoutes}, {linkedIdentityRoutes}] = await Promise.all([import('./trial.routes.ts'), ownLink()])
+      const [{signOnConnectionTestRoutes}, {linkedIdentityRoutes}] = await Promise.all([
+        import('./trial.routes.ts'),
+        ownLink(),
+      ])
       return (router, deps) => {
-        signOnTrialRoutes(router, deps)
+        signOnConnectionTestRoutes(router, deps)
         linkedIdentityRoutes(router, deps)
       }
     },
@@ -45,6 +48,6 @@ export const signOn: Module = {
     {hears: ['Account'], listen: unlinkIdentitiesOnOwnerChange},
     // This listener runs even if no provider is configured, because a console command may run without the server's
     // environment variables.
-    {hears: ['RoleGrant', 'Mandate'], listen: unlinkUnprovenRoleHolders},
+    {hears: ['RoleGrant', 'Mandate'], listen: unlinkUnverifiedSignOnOfRoleHolders},
   ],
 }

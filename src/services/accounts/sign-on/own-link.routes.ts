@@ -10,7 +10,12 @@ import {endAccountSessions} from '../session/session.store.ts'
 import {redirectToProvider} from './attempt.ts'
 import {unlinkIdentity} from './sign-on.actions.ts'
 import {createLinkingErrorHandler} from './sign-on.routes.ts'
-import {findOpenAccount, findSignOnLinkByAccount, hashProviderIssuer, hasUnprovenLink} from './sign-on.store.ts'
+import {
+  findOpenAccount,
+  findSignOnLinkByAccount,
+  hashProviderIssuer,
+  hasSignOnLinkedWithoutPassword,
+} from './sign-on.store.ts'
 
 const path = '/account/sign-on'
 const action = `${path}/removal`
@@ -30,7 +35,7 @@ export function linkedIdentityRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'signOn.own', load: requireSignedInAccount, back: () => '/account'})('end', {
     postTo: action,
     async run(tx, {id, sessionId}) {
-      const isUnproven = await hasUnprovenLink(tx.db, id)
+      const isUnproven = await hasSignOnLinkedWithoutPassword(tx.db, id)
       if (!(await unlinkIdentity(tx, id))) throw conflict('signOn.own.endedAlready')
       // End the account's other sessions, because they may have been opened through the disconnected identity. If the
       // identity was connected without the account's password, end the current session too. Its user never proved that

@@ -82,7 +82,7 @@ function discover(provider: IdentityProvider): Promise<oidc.Configuration> {
  * Builds the URL of the provider's sign-in page, to which the browser is redirected.
  * @throws ProviderFault
  */
-export async function authorizationUrl(
+export async function buildOidcAuthorizationUrl(
   provider: IdentityProvider,
   back: string,
   {state, nonce, verifier}: OidcChecks,

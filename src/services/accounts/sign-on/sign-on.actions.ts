@@ -13,7 +13,7 @@ import {
   translator,
 } from '#core'
 import {blindIndex, conflict, invalidField, newId} from '#lib'
-import {accountOfConfirmedAddress, queueMail} from '#services/mail'
+import {findAccountIdByEmail, queueMail} from '#services/mail'
 import {fullName, nationalIdPurpose} from '#thai'
 import {writeAccount} from '../account/account.actions.ts'
 import {findOfficialWithoutAccount, loadTakenAccountNames} from '../invitation/invitation.store.ts'
@@ -37,7 +37,7 @@ import {
   hashProviderIssuer,
   hashProviderSubject,
   type IdentityMatchMethod,
-  listRoleHoldersWithUnprovenLink,
+  listRoleHoldersLinkedWithoutPassword,
   replaceSignOnLink,
 } from './sign-on.store.ts'
 
@@ -96,7 +96,7 @@ export async function matchIdentityToOwnAccount(
 
 async function findByNationalIdOrEmail({db, keys}: Deps, {nationalId, email}: ProviderIdentity) {
   const byId = nationalId === null ? null : await findAccountIdByNationalId(db, keys, nationalId)
-  const byMail = email === null ? null : await accountOfConfirmedAddress(db, email)
+  const byMail = email === null ? null : await findAccountIdByEmail(db, email)
   if (byId && byMail && byId !== byMail) return null
   if (byId) return {accountId: byId, foundBy: 'nationalId' as const}
   return byMail ? {accountId: byMail, foundBy: 'email' as const} : null
@@ -220,8 +220,8 @@ export async function unlinkIdentitiesOnOwnerChange(tx: Tx, events: readonly Rec
  * Unlinks and signs out the accounts that were linked to the provider without their password and have now received a
  * role or mandate.
  */
-export async function unlinkUnprovenRoleHolders(tx: Tx): Promise<void> {
-  for (const {accountId} of await listRoleHoldersWithUnprovenLink(tx.db)) {
+export async function unlinkUnverifiedSignOnOfRoleHolders(tx: Tx): Promise<void> {
+  for (const {accountId} of await listRoleHoldersLinkedWithoutPassword(tx.db)) {
     await unlinkIdentity(tx, accountId)
     await endAccountSessions(tx.db, accountId)
   }

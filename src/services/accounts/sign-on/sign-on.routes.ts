@@ -28,7 +28,7 @@ import {
   provisionAccountOnSignOn,
   signInWithProvider,
 } from './sign-on.actions.ts'
-import {finishSignOnTrial} from './trial.routes.ts'
+import {finishSignOnConnectionTest} from './trial.routes.ts'
 
 function requireProvider({config}: Deps): IdentityProvider {
   return orNotFound(signOnProvider(config))
@@ -48,7 +48,7 @@ export async function handleSignOnCallback(ctx: Ctx, deps: Deps): Promise<void> 
   // A callback with another `state` must not clear the sign-on that this browser has in progress.
   const attempt = stored && !stored.match && stored.state === ctx.query.state ? stored : null
   if (attempt) setSignOnCookie(ctx, deps, null)
-  if (attempt?.trialOf) return finishSignOnTrial(ctx, deps, attempt)
+  if (attempt?.trialOf) return finishSignOnConnectionTest(ctx, deps, attempt)
   if (attempt?.linkTo) return handleLinkingCallback(ctx, deps, attempt).catch(createLinkingErrorHandler(ctx, deps))
   if (!signOnProvider(deps.config) || (!attempt && ctx.state.account))
     return ctx.redirect(ctx.state.account ? '/' : '/sign-in')

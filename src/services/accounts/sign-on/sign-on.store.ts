@@ -42,7 +42,7 @@ export const findSignOnLinkByAccount = (db: Reader, accountId: string, issuerHas
     .where('issuerHash', '=', issuerHash)
     .executeTakeFirst()
 
-export const hasUnprovenLink = async (db: Reader, accountId: string): Promise<boolean> =>
+export const hasSignOnLinkedWithoutPassword = async (db: Reader, accountId: string): Promise<boolean> =>
   (await db
     .selectFrom('signOnLink')
     .select('id')
@@ -90,7 +90,7 @@ export async function everHadRoleOrMandate(db: Reader, accountId: string): Promi
  * Lists the accounts that have ever had a role or delegated authority and were connected to the single sign-on provider
  * without entering their password.
  */
-export const listRoleHoldersWithUnprovenLink = (db: Reader) =>
+export const listRoleHoldersLinkedWithoutPassword = (db: Reader) =>
   db
     .selectFrom('signOnLink')
     .select('accountId')

@@ -32,7 +32,7 @@ function requireAdministrator(ctx: Ctx): string {
   return ctx.state.account.id
 }
 
-export function signOnTrialRoutes(router: Routes, deps: Deps): void {
+export function signOnConnectionTestRoutes(router: Routes, deps: Deps): void {
   router.get(path, async (ctx) => {
     requireAdministrator(ctx)
     await showProvider(ctx, deps, [])
@@ -51,7 +51,7 @@ async function beginTrial(ctx: Ctx, deps: Deps): Promise<void> {
   }
 }
 
-export async function finishSignOnTrial(ctx: Ctx, deps: Deps, visit: SignOnAttempt): Promise<void> {
+export async function finishSignOnConnectionTest(ctx: Ctx, deps: Deps, visit: SignOnAttempt): Promise<void> {
   const {provider} = deps.config
   if (requireAdministrator(ctx) !== visit.trialOf || !provider) throw notFound()
   const t = translatorFor(ctx)

@@ -2,7 +2,7 @@
 import {containsClass, type DocumentElement, type DocumentNode, hasClass, replaceElements} from '../elements.ts'
 
 /** Removes the era (พ.ศ.) from the dates of documents that a letter cites: ลงวันที่ 15 มกราคม 2570. */
-export const withShortCitedDates = (text: string): string =>
+export const removeEraFromCitedDates = (text: string): string =>
   text.replace(/(ลงวันที่ [\d๐-๙]{1,2} [ก-์]+ )พ\.ศ\. ?(?=[\d๐-๙])/g, '$1')
 
 const lineBreak: DocumentElement = {tag: 'br', classes: [], attributes: {}, children: []}
@@ -20,12 +20,12 @@ const footLines = (text: string): DocumentNode[] =>
  * Formats a letter according to the regulation on official correspondence. In the footer, the office, unit and
  * telephone number each get their own line. The era (พ.ศ.) is removed from the dates of cited documents.
  */
-export function completeLetter(main: DocumentElement): DocumentElement {
+export function formatLetterFooterAndDates(main: DocumentElement): DocumentElement {
   if (!containsClass(main, 'letter-date')) return main
   return replaceElements(main, (node) => {
     const children = node.children.flatMap((child): DocumentNode[] => {
       if (typeof child !== 'string') return [child]
-      return hasClass(node, 'sign-foot') ? footLines(child) : [withShortCitedDates(child)]
+      return hasClass(node, 'sign-foot') ? footLines(child) : [removeEraFromCitedDates(child)]
     })
     return [{...node, children}]
   })

@@ -34,7 +34,7 @@ export function splitDocuments(main: DocumentElement): DocumentElement[][] {
 }
 
 /** Wraps every second document, which lets `sheet-margins.page.css` restart the page numbers in a browser. */
-export function withOwnPageNumbers(main: DocumentElement): DocumentElement {
+export function restartPageNumbersPerDocument(main: DocumentElement): DocumentElement {
   const documents = splitDocuments(main)
   if (documents.length === 1) return main
   const children = documents.flatMap((parts, at) =>

@@ -2,13 +2,13 @@
 import {cleanText} from '#thai'
 import {childElements, type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {formatHeadDate, isHeadDate} from './head.ts'
-import {withShortCitedDates} from './letter.ts'
+import {removeEraFromCitedDates} from './letter.ts'
 
 /** The CSS classes of the office's contact details, which are ignored when content is compared. */
 const stationery = ['sign-foot', 'memo-phone']
 
 function extractContent(node: DocumentNode): string {
-  if (typeof node === 'string') return withShortCitedDates(node)
+  if (typeof node === 'string') return removeEraFromCitedDates(node)
   if (stationery.some((name) => hasClass(node, name))) return ''
   if (node.tag === 'ol' || (node.tag === 'ul' && !hasClass(node, 'paper-list')))
     return childElements(node)

@@ -8,7 +8,7 @@ import {childElements, type DocumentElement, hasClass, replaceElements} from '..
 import {currentEmblemId, loadEmblemDataUrl} from '../emblem/emblem.store.ts'
 import {parseSheet} from '../sheet-html.ts'
 import {completeDocumentHead} from './head.ts'
-import {completeLetter} from './letter.ts'
+import {formatLetterFooterAndDates} from './letter.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayout = {
@@ -51,14 +51,18 @@ export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, da
 export function renderSheet({render}: Pick<Deps, 'render'>, view: string, model: object, stationery: Stationery) {
   const page = render(view, {...model, ...emptyLayout, sheet: {...emptyLayout.sheet, ...stationery}}, 'th')
   const urgency = (model as {document?: Partial<DocumentBody> | null}).document?.urgency
-  return completeDocumentHead(completeLetter(parseSheet(page)), {...stationery, urgency})
+  return completeDocumentHead(formatLetterFooterAndDates(parseSheet(page)), {...stationery, urgency})
 }
 
 const findEmblemId = (node: DocumentElement): string | undefined =>
   node.attributes['data-file'] ?? childElements(node).map(findEmblemId).find(Boolean)
 
 /** Prepares a rendered or archived document for output: loads its emblem, repairs pasted glyphs and sets the digits. */
-export async function printableSheet(deps: Deps, main: DocumentElement, thaiDigits: boolean): Promise<DocumentElement> {
+export async function prepareDocumentForOutput(
+  deps: Deps,
+  main: DocumentElement,
+  thaiDigits: boolean,
+): Promise<DocumentElement> {
   const emblemId = findEmblemId(main)
   const src = emblemId && (await loadEmblemDataUrl(deps, emblemId))
   const {'data-digits': _, ...attributes} = main.attributes

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
 import {parseSheet} from '../sheet-html.ts'
 import type {ClosingBalance} from '../tables.ts'
-import {type Authorship, documentTemplates} from '../template.ts'
+import {type DocumentAuthorAccess, loadDocumentTemplates} from '../template.ts'
 import {type OriginalInput, scanKinds} from './original.fields.ts'
 import {findSignedOriginal, insertOriginal, replaceScan, updateOriginal} from './original.store.ts'
 import {canOpenEditionScan, hasBlankNumber} from './original.ts'
@@ -26,7 +26,7 @@ export async function saveSignedOriginal(
   tx: Tx,
   {keys}: Deps,
   id: string,
-  record: Authorship['record'],
+  record: DocumentAuthorAccess['record'],
   changes: Changes,
 ) {
   const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
@@ -63,7 +63,7 @@ export async function saveSignedOriginal(
 export async function attachSignedOriginal(
   tx: Tx,
   deps: Deps,
-  {kind, subjectId, record}: {kind: string; subjectId: string; record: Authorship['record']},
+  {kind, subjectId, record}: {kind: string; subjectId: string; record: DocumentAuthorAccess['record']},
   {scan, signerChanges, numbered}: OriginalInput & {numbered?: RegistryNumber},
 ): Promise<void> {
   if (!scan && !signerChanges && !numbered?.letter) return
@@ -77,16 +77,16 @@ export async function attachSignedOriginal(
   })
 }
 
-export type EditionAddress = {kind: string; subjectId: string; edition: number}
+export type DocumentEditionRef = {kind: string; subjectId: string; edition: number}
 export type ArchivedEdition = Awaited<ReturnType<typeof loadEditionForAuthor>>
 
 /**
  * Loads an archived edition with its signed original, for an author of the document.
  * @throws Refusal not-found, forbidden
  */
-export async function loadEditionForAuthor(deps: Deps, db: Reader, caller: Caller, address: EditionAddress) {
+export async function loadEditionForAuthor(deps: Deps, db: Reader, caller: Caller, address: DocumentEditionRef) {
   const {kind, subjectId, edition} = address
-  const template = (await documentTemplates(deps)).find(({name}) => name === kind)
+  const template = (await loadDocumentTemplates(deps)).find(({name}) => name === kind)
   if (!template?.requireAuthor) throw notFound()
   const author = await template.requireAuthor(deps, db, caller, subjectId)
   const editions = await listDocumentEditions(db, kind, subjectId)
@@ -103,7 +103,7 @@ export async function loadEditionForAuthor(deps: Deps, db: Reader, caller: Calle
 export async function recordSignedOriginal(
   tx: Tx,
   deps: Deps,
-  address: EditionAddress,
+  address: DocumentEditionRef,
   {letter, signedOn, version, ...changes}: Changes & RegistryNumber & {version: number},
 ): Promise<void> {
   const {template, row, record, original, takesNumber} = await loadEditionForAuthor(deps, tx.db, tx.caller, address)

@@ -7,7 +7,7 @@ import {type Ctx, translatorFor} from '#web'
 import {type EditionSummary, loadDocumentEdition} from '../issued.store.ts'
 import {currentPathWithQuery, type DocumentNote} from '../show-document.ts'
 import type {IssuedDocumentTable} from '../tables.ts'
-import type {Authorship, DocumentTemplate} from '../template.ts'
+import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {findSignedOriginal} from './original.store.ts'
 import {canOpenEditionScan} from './original.ts'
 
@@ -21,7 +21,7 @@ declare module '#core' {
   }
 }
 
-type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; author: Authorship | null}
+type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; author: DocumentAuthorAccess | null}
 
 /**
  * Sends the scan of an edition's signed original. The calling code must have checked that the user may open the

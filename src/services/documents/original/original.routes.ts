@@ -4,7 +4,7 @@ import {field, formGroup, type Routes} from '#web'
 import {originalPath} from '../paths.ts'
 import {type ArchivedEdition, loadEditionForAuthor, recordSignedOriginal} from './original.actions.ts'
 import {originalFields} from './original.fields.ts'
-import {duplicateNumberQuestions, readPrintedDate, unusualDateQuestions} from './original.ts'
+import {listDuplicateRegistryNumberQuestions, listUnusualRegistryDateQuestions, readPrintedDate} from './original.ts'
 
 const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
   condition ? [{field, message: {key}}] : []
@@ -23,7 +23,7 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       signedOn: field.date({optional: true, usualWithin: 330}),
       ...originalFields,
       removeScan: field.checkbox(),
-      reason: field.omissible(field.text(500)),
+      reason: field.asRemovableField(field.text(500)),
     },
     adapt: ({takesNumber, original}) => ({
       ...(!takesNumber && {letter: null, signedOn: null}),
@@ -46,8 +46,8 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...problemIf(!original && letter === null && !scan && !signerChanges, 'scan', 'original.problem.empty'),
     ],
     questions: async (edition, {letter, signedOn}) => [
-      ...(await duplicateNumberQuestions(deps.db, letter, signedOn, edition)),
-      ...unusualDateQuestions(edition.row, signedOn),
+      ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn, edition)),
+      ...listUnusualRegistryDateQuestions(edition.row, signedOn),
     ],
     run(tx, {kind, subjectId, edition, original, scanRefusal}, input, {version, ctx}) {
       // Keep the stored note of the signer's handwritten changes if its field was not submitted. The field is missing

@@ -34,12 +34,12 @@ export const deleteOriginal = (db: Writer, id: string) => db.deleteFrom('signedO
  * A placeholder document type for the check for duplicate registry numbers. It is used for numbers that are stored with
  * a record rather than with an archived document.
  */
-export const unarchivedKind = 'unarchived'
+export const unarchivedDocumentType = 'unarchived'
 
 const letterKey = '"letter":"'
 
 /** Lists the registry numbers of all letters and memoranda in the calendar year that contains `day`. */
-export async function letterNumbersOfYear(db: Reader, day: Day) {
+export async function listRegistryNumbersInYear(db: Reader, day: Day) {
   const year = day.slice(0, 4)
   // A stored model can be large, so only a short excerpt that starts at its `letter` key is read.
   const excerpt = sql<string>`substr(model, instr(model, ${letterKey}), 160)`
@@ -55,7 +55,7 @@ export async function letterNumbersOfYear(db: Reader, day: Day) {
     .where((eb) => eb.between('signedOn', `${year}-01-01`, `${year}-12-31`))
     .where('id', 'not in', db.selectFrom('issuedPaper').select('id'))
     .execute()
-  return [...rows, ...unarchived.map((row) => ({...row, kind: unarchivedKind, excerpt: ''}))].flatMap(
+  return [...rows, ...unarchived.map((row) => ({...row, kind: unarchivedDocumentType, excerpt: ''}))].flatMap(
     ({kind, subjectId, letter, excerpt}) => {
       const number = letter ?? /^"letter":"([^"]+)"/.exec(excerpt)?.[1]
       return number ? {kind, subjectId, number} : []

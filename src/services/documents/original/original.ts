@@ -18,9 +18,9 @@ import {insertPageMark} from '../layout/draft-mark.ts'
 import {formatHeadDate} from '../layout/head.ts'
 import {parseSheet} from '../sheet-html.ts'
 import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
-import type {Authorship, DocumentTemplate} from '../template.ts'
+import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {listWithheldPassages} from '../withheld.ts'
-import {findSignedOriginal, letterNumbersOfYear} from './original.store.ts'
+import {findSignedOriginal, listRegistryNumbersInYear} from './original.store.ts'
 
 /**
  * Extracts the registry numbers that follow ที่ ('No.') in the head of a letter, memorandum or order. Numbers left
@@ -69,7 +69,10 @@ export function modelWithRegistryNumber<Model extends object>(
 }
 
 /** Adds the registry number to an archived sheet, and a remark if the signer changed the wording by hand. */
-export function withOriginalFacts(sheet: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
+export function addRegistryNumberAndSignerRemark(
+  sheet: DocumentElement,
+  original: SignedOriginalTable | undefined,
+): DocumentElement {
   const main = withRegistryNumber(sheet, original)
   const remark = newElement('p', 'sign-sample', '(ผู้ลงนามได้แก้ไขถ้อยคำในต้นฉบับ สำเนานี้ไม่มีการแก้ไขนั้น ให้ถือตามต้นฉบับ)')
   return original?.signerChanges ? insertPageMark(main, remark) : main
@@ -90,14 +93,14 @@ const maxUsualDelay = 30
 /**
  * Returns a confirmation question for a form if the entered date is far from the date printed in the edition's head.
  */
-export function unusualDateQuestions(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
+export function listUnusualRegistryDateQuestions(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
   const day = readPrintedDate(row)
   const isFar = signedOn && Math.abs(daysBetween(day, signedOn)) > maxUsualDelay
   return isFar ? [{key: 'original.question.farFromPrinted', values: {day}}] : []
 }
 
 /** Whether a document's wording can still be changed. A number or a scan shows that an archived document was signed. */
-export async function isRewordable(db: Reader, stage: Authorship['stage'], lastEdition?: {id: string}) {
+export async function isRewordable(db: Reader, stage: DocumentAuthorAccess['stage'], lastEdition?: {id: string}) {
   if (stage !== 'unsigned' || !lastEdition) return stage !== 'frozen'
   const original = await findSignedOriginal(db, lastEdition.id)
   if (original?.letter || original?.fileId) return false
@@ -112,14 +115,14 @@ const normaliseNumber = (number: string): string => arabicDigits(number).replace
  * rejected, because the copies of a circular share a number. The other letter is not named, because it may be
  * confidential.
  */
-export async function duplicateNumberQuestions(
+export async function listDuplicateRegistryNumberQuestions(
   db: Reader,
   letter: string | null | undefined,
   day: Day | null | undefined,
   own?: {kind: string; subjectId: string},
 ): Promise<Message[]> {
   if (!letter || !day || !/\d/.test(normaliseNumber(letter))) return []
-  const isTaken = (await letterNumbersOfYear(db, day)).some(
+  const isTaken = (await listRegistryNumbersInYear(db, day)).some(
     ({kind, subjectId, number}) =>
       normaliseNumber(number) === normaliseNumber(letter) && (kind !== own?.kind || subjectId !== own.subjectId),
   )
@@ -133,7 +136,7 @@ export async function duplicateNumberQuestions(
 export function canOpenEditionScan(
   template: DocumentTemplate,
   {sheet}: IssuedDocumentTable,
-  author: Authorship | null,
+  author: DocumentAuthorAccess | null,
 ) {
   const passages = listWithheldPassages(sheet)
   if (!author) return passages.length === 0 && !template.hasPrivateScan && !hasSecrecyMark(parseSheet(sheet))

@@ -4,7 +4,7 @@ import {childElements, hasClass} from '../elements.ts'
 import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
 import {emptyLayout} from '../layout/stationery.ts'
 import {parseSheet} from '../sheet-html.ts'
-import type {Authorship, DocumentTemplate} from '../template.ts'
+import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {saveSignedOriginal} from './original.actions.ts'
 import {findSignedOriginal} from './original.store.ts'
 import {hasBlankNumber} from './original.ts'
@@ -30,10 +30,14 @@ export type OriginalRegistration = {letter: string | null; signerChanges?: strin
  * Stores a number and the signer's changes with the last edition of a document. The number is ignored unless the
  * edition has a blank for it. The caller has checked the permission.
  */
-export async function registerOriginal(
+export async function saveRegistryNumberAndSignerChanges(
   tx: Tx,
   deps: Deps,
-  {template, subjectId, record}: {template: DocumentTemplate; subjectId: string; record: Authorship['record']},
+  {
+    template,
+    subjectId,
+    record,
+  }: {template: DocumentTemplate; subjectId: string; record: DocumentAuthorAccess['record']},
   registration: OriginalRegistration,
 ): Promise<void> {
   const last = (await listDocumentEditions(tx.db, template.name, subjectId)).at(-1)
@@ -61,7 +65,7 @@ export async function findRegistryNumber(db: Reader, kind: string, subjectId: st
  * stored in the archive rather than in its record. Otherwise returns null.
  * @param beforeId if given, only editions with a lower ID, and so archived earlier, are considered
  */
-export async function archivedMemorandumId(
+export async function findArchivedMemorandumId(
   db: Reader,
   template: DocumentTemplate,
   subjectId: string,

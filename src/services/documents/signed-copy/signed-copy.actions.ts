@@ -4,7 +4,7 @@ import {bangkokDay, type Day} from '#thai'
 import type {Upload} from '#web'
 import {saveSignedOriginal} from '../original/original.actions.ts'
 import type {ClosingBalance} from '../tables.ts'
-import {editableDocuments} from '../wording/editable.ts'
+import {listEditableDocuments} from '../wording/editable.ts'
 import {findCustomWording, insertWording} from '../wording/wording.store.ts'
 import {insertSignedCopy, listSignedCopies} from './signed-copy.store.ts'
 
@@ -20,7 +20,7 @@ type CopyInput = {
 
 /** Loads the signed copies of a document for one of its authors. @throws Refusal not-found, forbidden */
 export async function loadSignedCopies(deps: Deps, db: Reader, caller: Caller, {name, subjectId}: DocumentAddress) {
-  const document = (await editableDocuments(deps)).find((each) => each.name === name)
+  const document = (await listEditableDocuments(deps)).find((each) => each.name === name)
   if (!document?.isNeverArchived) throw notFound()
   const {record, href} = await document.requireAuthor(deps, db, caller, subjectId)
   const {recurringKind, template} = document

@@ -5,7 +5,7 @@ import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor, withQuery} from '#web'
 import {signedCopiesPath, wordingPath} from '../paths.ts'
 import {type DocumentPeriod, periodQuery} from '../period.ts'
-import {type DocumentNote, type DocumentSheet, sendDocument} from '../show-document.ts'
+import {type DocumentNote, type DocumentViewAndModel, sendDocument} from '../show-document.ts'
 import {type DocumentTemplate, nullIfRefused} from '../template.ts'
 import {findCustomWording} from '../wording/wording.store.ts'
 import {listSignedCopies, type SignedCopy} from './signed-copy.store.ts'
@@ -15,7 +15,7 @@ export function signedCopyLabel({letter, signedOn: day, period}: SignedCopy, t: 
   return period ? `${period}: ${label}` : label
 }
 
-type ShownSheet = DocumentSheet & {
+type ShownSheet = DocumentViewAndModel & {
   notes?: DocumentNote[]
   isDraft?: boolean
   /**

@@ -2,10 +2,10 @@ import type {Deps} from '#core'
 import {orNotFound, type Problem} from '#lib'
 import {type Day, isDay} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {originalFields} from '../original/original.fields.ts'
 import {sendScanFile} from '../original/original.page.ts'
-import {duplicateNumberQuestions} from '../original/original.ts'
+import {listDuplicateRegistryNumberQuestions} from '../original/original.ts'
 import {signedCopiesPath} from '../paths.ts'
 import type {ClosingBalance} from '../tables.ts'
 import {addSignedCopy, correctSignedCopy, loadSignedCopies, loadSignedCopy} from './signed-copy.actions.ts'
@@ -32,7 +32,7 @@ const validateBalance = (input: Partial<ClosingBalance>): Problem[] =>
   balanceNames.some((name) => (input[name] ?? null) !== null)
     ? balanceNames
         .filter((name) => input[name] === null)
-        .map((name) => problemAt(name, 'original.problem.partialBalance'))
+        .map((name) => buildFieldError(name, 'original.problem.partialBalance'))
     : []
 
 /**
@@ -52,7 +52,7 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
   const path = signedCopiesPath(':kind', ':id')
   const loadCopy = (ctx: Ctx) => loadSignedCopy(deps, deps.db, ctx.state.caller, readCopyAddress(ctx))
   const dateProblems = (signedOn: Day | undefined): Problem[] =>
-    signedOn && signedOn > deps.clock.today() ? [problemAt('signedOn', 'original.problem.future')] : []
+    signedOn && signedOn > deps.clock.today() ? [buildFieldError('signedOn', 'original.problem.future')] : []
   const form = formGroup<SignedDocument>(router, deps, {
     messages: 'original',
     load: (ctx) => loadSignedCopies(deps, deps.db, ctx.state.caller, readCopyAddress(ctx)),
@@ -82,9 +82,9 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
     check: ({letter, signedOn, scan, ...balance}) => [
       ...validateBalance(balance),
       ...dateProblems(signedOn),
-      ...(letter === null && !scan ? [problemAt('scan', 'original.problem.emptyCopy')] : []),
+      ...(letter === null && !scan ? [buildFieldError('scan', 'original.problem.emptyCopy')] : []),
     ],
-    questions: (_, {letter, signedOn}) => duplicateNumberQuestions(deps.db, letter, signedOn),
+    questions: (_, {letter, signedOn}) => listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn),
     run: (tx, document, input, {ctx}) =>
       addSignedCopy(tx, deps, document, {...input, balance: readSentBalance(input, ctx)}),
   })
@@ -97,7 +97,7 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     check: (input) => [...dateProblems(input.signedOn), ...validateBalance(input)],
     questions: (copy, {letter, signedOn}) =>
-      letter === copy.letter ? [] : duplicateNumberQuestions(deps.db, letter, signedOn),
+      letter === copy.letter ? [] : listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn),
     run(tx, copy, input, {version, ctx}) {
       // An empty field removes the signer's changes. A request without the field keeps them.
       const {signerChanges} = ctx.state.body.signerChanges === undefined ? copy : input

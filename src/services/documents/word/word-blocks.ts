@@ -9,10 +9,10 @@ import {
   TabStopType,
   TextRun,
 } from 'docx'
-import {textWidth} from '../column-widths.ts'
+import {estimateTextWidthInLetters} from '../column-widths.ts'
 import {childElements, type DocumentElement, getNodeText, hasClass} from '../elements.ts'
 import {cm, firstLineIndent, fontSizes, letterEmblemHeight, memoEmblemHeight} from '../page-setup.ts'
-import {keepOnOnePage, keepWithPrevious, narrowGap, type WordBlock} from './word-flow.ts'
+import {keepOnOnePage, keepWithPrevious, spacerParagraphFormat, type WordBlock} from './word-flow.ts'
 import {buildEmblemImageRun, type RunStyle, toTabSeparatedRuns, toWordLines} from './word-runs.ts'
 import {estimateLetterWidth, layOutSideBySide, toWordTable} from './word-table.ts'
 
@@ -83,7 +83,7 @@ function convertDiv(node: DocumentElement, place: BlockLayout): WordBlock[] {
   if (name === 'sign-lines') return layOutSideBySide(childElements(node), 2, place.width, signatureInCell)
   if (name === 'slip-reference')
     return [
-      paragraphBlock({...narrowGap, ...keepTogether}),
+      paragraphBlock({...spacerParagraphFormat, ...keepTogether}),
       ...layOutSideBySide(childElements(node), 2, place.width, convertCellContent, [cm(3.4)]),
     ]
   return inner()
@@ -255,7 +255,7 @@ function convertDefinitionList(list: DocumentElement, {width}: BlockLayout): Wor
       throw new Error('A fact is a label and its value')
     return {label, value}
   })
-  const longest = Math.max(...rows.map(({label}) => textWidth(getNodeText(label))))
+  const longest = Math.max(...rows.map(({label}) => estimateTextWidthInLetters(getNodeText(label))))
   const left = Math.round(
     Math.min(width * 0.75, Math.max(cm(4), longest * estimateLetterWidth(fontSizes.text) + cm(0.5))),
   )
@@ -287,7 +287,9 @@ function convertManualList(list: DocumentElement): WordBlock[] {
     const depth = Number(item.classes[0]?.replace('depth-', ''))
     const hanging = Math.max(
       step,
-      Math.round((textWidth(getNodeText(item.children[0] ?? '')) + 0.5) * estimateLetterWidth(fontSizes.text)),
+      Math.round(
+        (estimateTextWidthInLetters(getNodeText(item.children[0] ?? '')) + 0.5) * estimateLetterWidth(fontSizes.text),
+      ),
     )
     const left = firstLineIndent + depth * step + hanging
     return paragraphBlock({

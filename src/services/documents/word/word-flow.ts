@@ -48,7 +48,7 @@ const thin = {style: BorderStyle.SINGLE, size: 4, color: '000000'}
 const borders = {top: thin, bottom: thin, left: thin, right: thin}
 
 /** Word requires a paragraph after a table; this one takes up six points. */
-export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.EXACT}}
+export const spacerParagraphFormat = {spacing: {after: 0, line: 120, lineRule: LineRuleType.EXACT}}
 
 /** The paragraph that Word requires after a table when nothing else follows. It is one point high and hidden. */
 const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
@@ -100,7 +100,10 @@ export function layOutWordBlocks(blocks: readonly WordBlock[], keepWithNext = 0)
       // that the paragraph cannot produce a blank page. The last row is often a total, which should not stand alone, so
       // keep the row before it there too.
       const rows = block.clings ? block.grid.rows.length : Math.max(block.grid.lined ? 2 : 1, left)
-      made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), buildTable(block.grid, rows))
+      made.push(
+        new Paragraph({...(made.length > 0 ? spacerParagraphFormat : noGap), ...keep}),
+        buildTable(block.grid, rows),
+      )
     }
     left = block.clings ? linesKeptWithSignature : left - countLines(block)
     // The line before a table is its caption, so it stays on the same page.

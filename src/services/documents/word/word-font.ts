@@ -19,7 +19,7 @@ export function currentWordFont() {
  * Builds the font table, which names a fallback for computers that lack the typeface. The `docx` library itself lists
  * only embedded fonts.
  */
-export const fontTable = (name: string) => ({
+export const buildWordFontTable = (name: string) => ({
   path: 'word/fontTable.xml',
   data: `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <w:fonts xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:font w:name="${escapeSheetText(name)}">\

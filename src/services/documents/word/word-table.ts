@@ -1,6 +1,6 @@
 // Lays out Word tables: with borders for data, or borderless to place elements side by side.
 import {AlignmentType} from 'docx'
-import {columnWidths, minTableWidth, textWidth} from '../column-widths.ts'
+import {calculateColumnWidths, calculateMinTableWidth, estimateTextWidthInLetters} from '../column-widths.ts'
 import {childElements, type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {cm, fontSizes} from '../page-setup.ts'
 import {cellPadding, type WordBlock} from './word-flow.ts'
@@ -36,13 +36,13 @@ export function toWordTable(node: DocumentElement, width: number, blocksOf: Bloc
   )
   const columns = (rows[0]?.cells ?? []).map((_, at) => rows.map(({texts}) => texts[at] ?? ''))
   const figures = columns.map((_, at) => rows.slice(1).some(({cells}) => hasClass(cells[at] ?? '', 'number')))
-  const fitting = (width - columns.length * 2 * cellPadding) / minTableWidth(columns) / estimateLetterWidth(1)
+  const fitting = (width - columns.length * 2 * cellPadding) / calculateMinTableWidth(columns) / estimateLetterWidth(1)
   const usual = hasClass(node, 'schedule-sheet') ? fontSizes.dense : fontSizes.table
   const largest = hasClass(node, 'figures-sheet') ? fontSizes.figures : usual
   const size = Math.max(fontSizes.smallest, Math.min(largest, Math.floor(fitting)))
-  const widths = columnWidths({columns, figures}, width, estimateLetterWidth(size), 2 * cellPadding)
+  const widths = calculateColumnWidths({columns, figures}, width, estimateLetterWidth(size), 2 * cellPadding)
   const linesTaken = (text: string, at: number) =>
-    text.split('\n').length + (textWidth(text) * estimateLetterWidth(size)) / (widths[at] ?? width)
+    text.split('\n').length + (estimateTextWidthInLetters(text) * estimateLetterWidth(size)) / (widths[at] ?? width)
   const laidOut = rows.map(({head, cells, texts}) => ({
     head,
     splits: !head && texts.some((text, at) => linesTaken(text, at) * lineHeightOf(size) > maxUnsplitRowHeight),

@@ -16,7 +16,7 @@ import {
   TextWrappingType,
 } from 'docx'
 import {childElements, type DocumentElement, getNodeText, hasClass} from '../elements.ts'
-import type {Imprint} from '../imprint.ts'
+import type {DocumentVerificationMark} from '../imprint.ts'
 import {splitDocuments} from '../layout/page-numbers.ts'
 import {
   a4,
@@ -29,8 +29,8 @@ import {
   fontSizes as sizes,
 } from '../page-setup.ts'
 import {toWordBlocks} from './word-blocks.ts'
-import {layOutWordBlocks, narrowGap} from './word-flow.ts'
-import {currentWordFont, fontTable, governmentTypeface, typefaceInUse} from './word-font.ts'
+import {layOutWordBlocks, spacerParagraphFormat} from './word-flow.ts'
+import {buildWordFontTable, currentWordFont, governmentTypeface, typefaceInUse} from './word-font.ts'
 import {buildQrImageRun, toWordLines} from './word-runs.ts'
 
 /** The side length of the imprint's QR code in pixels: 20 mm at 96 dpi. */
@@ -43,7 +43,7 @@ const fromEdge = (length: number) => ({relative: 'page', offset: length * 635}) 
  * Builds the imprint for the page footer, with the QR code floating in the lower left corner. It stays in the margin,
  * so that it does not shift the text.
  */
-function buildImprintParagraphs({lines, check}: Imprint, wide: boolean): Paragraph[] {
+function buildImprintParagraphs({lines, check}: DocumentVerificationMark, wide: boolean): Paragraph[] {
   const floating = {
     horizontalPosition: fromEdge(cm(0.7)),
     verticalPosition: fromEdge((wide ? a4.width : a4.height) - cm(2.6)),
@@ -67,13 +67,13 @@ export async function buildWordFile(
   main: DocumentElement,
   title: string,
   typeface = governmentTypeface,
-  imprint: Imprint | null = null,
+  imprint: DocumentVerificationMark | null = null,
 ): Promise<Buffer> {
   const file = typefaceInUse.run(typeface, () => buildDocument(main, title, imprint))
-  return Packer.toBuffer(file, false, [fontTable(typeface)])
+  return Packer.toBuffer(file, false, [buildWordFontTable(typeface)])
 }
 
-function buildDocument(main: DocumentElement, title: string, imprint: Imprint | null): Document {
+function buildDocument(main: DocumentElement, title: string, imprint: DocumentVerificationMark | null): Document {
   const thai = hasClass(main, 'thai-digits')
   const mark = childElements(main).find(isSecrecyMark)
   const margins = {thai, secrecy: mark && getNodeText(mark), numbered: !hasClass(main, 'together'), imprint}
@@ -131,7 +131,7 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
  */
 const isSecrecyMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
-type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; imprint: Imprint | null}
+type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; imprint: DocumentVerificationMark | null}
 
 /**
  * A section of the Word file. `first` is true if the section starts a new document: page numbering then restarts at 1,
@@ -167,7 +167,7 @@ function buildSection(
   const imprint = first || !wide ? margins.imprint : null
   const footer = () => {
     const children = [...(imprint ? buildImprintParagraphs(imprint, wide) : []), ...marked()]
-    return new Footer({children: children.length > 0 ? children : [new Paragraph(narrowGap)]})
+    return new Footer({children: children.length > 0 ? children : [new Paragraph(spacerParagraphFormat)]})
   }
   const number = new TextRun({...run(), children: ['- ', PageNumber.CURRENT, ' -']})
   // A section inherits the headers and footers before it, which keeps a file of hundreds of letters small.

@@ -3,8 +3,8 @@
 import type {Reader} from '#core'
 import type {DocumentBody} from '../body.ts'
 import type {WordingTable} from '../tables.ts'
-import {withholdTypedAmounts} from './typed-facts.ts'
-import {wordingVersions} from './wording.store.ts'
+import {markRestrictedAmountsInWording} from './typed-facts.ts'
+import {listWordingVersions} from './wording.store.ts'
 import {fillWording, normaliseWording, validateWording, type Wording} from './wording.ts'
 
 /**
@@ -35,13 +35,13 @@ export function chooseWording(versions: WordingTable[], wording: Wording, {reque
 }
 
 /** Returns the body in the office's wording, or null if the office has changed nothing. */
-export async function rewordedBody(
+export async function loadBodyWithCustomWording(
   db: Reader,
   wording: Wording,
   subjectId: string,
   moment: WordingCutoff = {},
 ): Promise<DocumentBody | null> {
-  const {text, saved, urgency} = chooseWording(await wordingVersions(db, wording, subjectId), wording, moment)
+  const {text, saved, urgency} = chooseWording(await listWordingVersions(db, wording, subjectId), wording, moment)
   if (saved === null && urgency === null) return null
-  return {...fillWording(withholdTypedAmounts(text, wording), wording), ...(urgency && {urgency})}
+  return {...fillWording(markRestrictedAmountsInWording(text, wording), wording), ...(urgency && {urgency})}
 }

@@ -4,9 +4,9 @@ import {notFound, orNotFound} from '#lib'
 import {listDocumentEditions} from '../issued.store.ts'
 import {isRewordable} from '../original/original.ts'
 import type {DocumentPeriod} from '../period.ts'
-import {type DocumentTemplate, documentTemplates, type RequireAuthor} from '../template.ts'
+import {type DocumentTemplate, loadDocumentTemplates, type RequireAuthor} from '../template.ts'
 import {chooseWording} from './current-wording.ts'
-import {wordingVersions} from './wording.store.ts'
+import {listWordingVersions} from './wording.store.ts'
 import type {Wording} from './wording.ts'
 
 type Draft = {
@@ -54,9 +54,9 @@ function fromTemplate(template: DocumentTemplate): EditableDocument[] {
   return requireAuthor ? [{name, requireAuthor, draft, template, isNeverArchived, recurringKind}] : []
 }
 
-export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
+export async function listEditableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
   const others = await Promise.all(deps.modules.map((module) => module.editableDocuments?.(deps) ?? []))
-  return [...(await documentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
+  return [...(await loadDocumentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
 }
 
 export type EditedDocument = Awaited<ReturnType<typeof loadDocumentForEditing>>
@@ -73,7 +73,7 @@ export async function loadDocumentForEditing(
   subjectId: string,
   period?: DocumentPeriod,
 ) {
-  const listed = orNotFound((await editableDocuments(deps)).find((each) => each.name === name))
+  const listed = orNotFound((await listEditableDocuments(deps)).find((each) => each.name === name))
   const ofPeriod = period && listed.template?.forPeriod?.(period, caller)
   const [editable = listed] = ofPeriod ? fromTemplate(ofPeriod) : []
   const {may = () => false, fill = {}, ...author} = await editable.requireAuthor(deps, db, caller, subjectId)
@@ -81,7 +81,7 @@ export async function loadDocumentForEditing(
   if (!draft?.wording) throw notFound()
   const {wording} = draft
   const editions = await listDocumentEditions(db, name, subjectId)
-  const versions = await wordingVersions(db, wording, subjectId)
+  const versions = await listWordingVersions(db, wording, subjectId)
   return {
     ...draft,
     ...author,

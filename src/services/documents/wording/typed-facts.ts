@@ -1,8 +1,8 @@
 // Detects case details, such as names and amounts, that a user has typed literally into a document's wording instead of
 // using their placeholders.
 import {arabicDigits} from '#thai'
-import {linesOfBlock} from '../body.ts'
-import {listWithheldPassages, markWithheld, type PassageValues, redactPassages} from '../withheld.ts'
+import {blockToPlainLines} from '../body.ts'
+import {listWithheldPassages, markWithheld, type RestrictedPassageTexts, redactPassages} from '../withheld.ts'
 import {getPlaceholderValues, type Wording} from './wording.ts'
 
 type MayRead = (passage: string) => boolean
@@ -13,7 +13,7 @@ const fixedText = (wording: string): string => normaliseForSearch(wording.replac
 
 const listFactTexts = (wording: Wording): string[] =>
   [...getPlaceholderValues(wording).values()].flatMap((fact) =>
-    typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock),
+    typeof fact === 'string' ? fact : fact.flatMap(blockToPlainLines),
   )
 
 const listPrivateTexts = (wording: Wording): string[] => [...(wording.privateAmounts ?? []), ...listFactTexts(wording)]
@@ -36,7 +36,12 @@ export function findLiteralValues(values: string[], text: string, {shipped}: Wor
  * reader would see them. Only values that this user may read are checked. Otherwise the user could guess a value and
  * learn from the error that the guess was right.
  */
-export function findLiteralWithheldValues(text: string, wording: Wording, may: MayRead, fill: PassageValues): string[] {
+export function findLiteralWithheldValues(
+  text: string,
+  wording: Wording,
+  may: MayRead,
+  fill: RestrictedPassageTexts,
+): string[] {
   const passages = listPrivateTexts(wording).flatMap(listWithheldPassages)
   const readable = passages.flatMap(({name, text: value}) => fill[name] ?? (may(name) ? value : []))
   return findLiteralValues(readable, text, wording)
@@ -46,14 +51,14 @@ export function findLiteralWithheldValues(text: string, wording: Wording, may: M
  * Marks restricted amounts that appear literally in a wording as withheld. They may have been entered before the
  * amounts were recorded, when validation could not yet reject them.
  */
-export const withholdTypedAmounts = (text: string, wording: Wording): string =>
-  createAmountWithholder(listPrivateTexts(wording))(text)
+export const markRestrictedAmountsInWording = (text: string, wording: Wording): string =>
+  createRestrictedAmountMarker(listPrivateTexts(wording))(text)
 
 /**
  * Creates a function that marks amounts in a text as restricted if they are marked as restricted in any of the
  * `sources`. It recognises both Arabic and Thai numerals.
  */
-export function createAmountWithholder(sources: readonly string[]): (text: string) => string {
+export function createRestrictedAmountMarker(sources: readonly string[]): (text: string) => string {
   const passages = sources.flatMap(listWithheldPassages)
   const names = new Map(passages.map(({name, text: value}) => [normaliseForSearch(value), name]))
   return (text) =>

@@ -4,10 +4,10 @@ import {conflict, invalid, type Message, newId, type Problem} from '#lib'
 import type {Urgency} from '../body.ts'
 import {archiveIssuedDocument} from '../issued.ts'
 import type {DocumentPeriod} from '../period.ts'
-import type {Authorship} from '../template.ts'
+import type {DocumentAuthorAccess} from '../template.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
 import {findLiteralCaseValues, findLiteralValues, findLiteralWithheldValues} from './typed-facts.ts'
-import {insertWording, wordingVersions} from './wording.store.ts'
+import {insertWording, listWordingVersions} from './wording.store.ts'
 import {normaliseWording, validateWording, type Wording} from './wording.ts'
 
 export function validateEditedWording(document: EditedDocument, text: string, asDefault: boolean) {
@@ -93,9 +93,9 @@ export async function copyWording(
   wording: Pick<Wording, 'kind' | 'unitId'>,
   fromId: string,
   toId: string,
-  record: Authorship['record'],
+  record: DocumentAuthorAccess['record'],
 ) {
-  const own = (await wordingVersions(tx.db, wording, fromId)).find(({subjectId}) => subjectId !== null)
+  const own = (await listWordingVersions(tx.db, wording, fromId)).find(({subjectId}) => subjectId !== null)
   if (!own?.wording) return
   await insertWording(tx.db, {...own, id: newId(), subjectId: toId})
   tx.record({type: 'documents.wording.changed', ...record, after: {contentHash: hash('sha256', own.wording)}})

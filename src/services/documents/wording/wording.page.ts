@@ -1,10 +1,10 @@
 // The view model of the wording editor: the preview, the placeholders with their values, and the earlier versions.
 import type {Translate} from '#core'
 import {withQuery} from '#web'
-import {linesOfBlock, toDocumentView} from '../body.ts'
+import {blockToPlainLines, toDocumentView} from '../body.ts'
 import {wordingPath} from '../paths.ts'
 import {periodQuery} from '../period.ts'
-import {fillModelPassages, redactModelPassages} from '../withheld.ts'
+import {fillRestrictedPassagesInModel, redactModelPassages} from '../withheld.ts'
 import type {EditedDocument} from './editable.ts'
 import {fillWording, getPlaceholderValues, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
 
@@ -13,7 +13,7 @@ const maxShownVersions = 30
 
 /** Returns a part of a view model without the passages that are withheld from this author. */
 export const redactForAuthor = <Model extends object>(model: Model, {fill, may}: EditedDocument): Model =>
-  redactModelPassages(fillModelPassages(model, fill), may)
+  redactModelPassages(fillRestrictedPassagesInModel(model, fill), may)
 
 /** The text with which the editor opens. `from` is 'shipped' or the id of an earlier version. */
 export function initialEditorText({versions, wording, current}: EditedDocument, from: string | undefined): string {
@@ -36,7 +36,7 @@ export function buildWordingEditorModel(document: EditedDocument, text: string, 
   return {
     preview: isValid ? toDocumentView(fillWording(text, wording)) : null,
     placeholders: [...getPlaceholderValues(wording)].map(([name, fact]) => {
-      const value = typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock).join(' ')
+      const value = typeof fact === 'string' ? fact : fact.flatMap(blockToPlainLines).join(' ')
       return {
         name: `{${name}}`,
         value: value.length > maxShownValue ? `${value.slice(0, maxShownValue)}…` : value,

@@ -11,7 +11,7 @@ const versionsQuery = cachedQuery((db, {kind, unitId, subjectId}: {kind: string;
 )
 
 /** Returns the versions of one document's wording and of its unit's default wording, the newest first. */
-export const wordingVersions = (
+export const listWordingVersions = (
   db: Reader,
   {kind, unitId}: Pick<WordingTable, 'kind' | 'unitId'>,
   subjectId: string,
@@ -23,11 +23,11 @@ export async function findCustomWording(
   kind: string,
   subjectId: string,
 ): Promise<WordingTable | undefined> {
-  const [latest] = await wordingVersions(db, {kind, unitId: ''}, subjectId)
+  const [latest] = await listWordingVersions(db, {kind, unitId: ''}, subjectId)
   return latest?.wording ? latest : undefined
 }
 
 export const insertWording = (db: Writer, row: WordingTable) => db.insertInto('documentWording').values(row).execute()
 
-export const officeWordingIds = (db: Reader) =>
+export const selectDefaultWordingIds = (db: Reader) =>
   db.selectFrom('documentWording').select('id').where('subjectId', 'is', null)

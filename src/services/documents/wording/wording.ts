@@ -113,7 +113,7 @@ export function fillWording(text: string, wording: Wording): DocumentBody {
  * office can edit the text.
  * @throws Error if the placeholders in the standard text do not match the supplied values
  */
-export function shippedBody(wording: Wording): {document: DocumentBody; wording: Wording} {
+export function buildBodyFromStandardWording(wording: Wording): {document: DocumentBody; wording: Wording} {
   const [problem] = validateWording(wording.shipped, wording)
   if (problem) throw new Error(`The shipped wording of ${wording.kind} is invalid: ${JSON.stringify(problem)}`)
   return {document: fillWording(wording.shipped, wording), wording}

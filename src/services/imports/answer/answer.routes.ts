@@ -1,9 +1,9 @@
 // Pages to view, change and delete an office's saved choices about what imported values and column headings mean.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField, orNotFound, readJson} from '#lib'
-import {type ImportAnswerChoice, methodChoices} from '#lib/tables'
+import {buildTranslatedAnswerChoices, type ImportAnswerChoice} from '#lib/tables'
 import {listRoutes, plainList} from '#services/lists'
-import {inThaiOrder} from '#thai'
+import {compareThaiText} from '#thai'
 import {field, formGroup, type Routes} from '#web'
 import {requiredText} from '#web/fields'
 import {
@@ -11,13 +11,13 @@ import {
   type ImportAnswerTable,
   importAnswerPath,
   importAnswersPath,
-  tableAnswers,
+  savedImportAnswers,
   translateImportChoices,
 } from './answer.ts'
 
 const forget = 'forget'
 const choicesOf = ({choices}: ImportAnswerTable): ImportAnswerChoice[] => [
-  ...methodChoices(forget),
+  ...buildTranslatedAnswerChoices(forget),
   ...readJson(choices),
 ]
 
@@ -29,7 +29,7 @@ export function importAnswerRoutes(router: Routes, deps: Deps): void {
   })('answer', {
     path: importAnswerPath(':id'),
     async load(ctx) {
-      return orNotFound(await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
+      return orNotFound(await savedImportAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
     },
     fields: {answer: field.custom({kind: 'select', blank: null}, requiredText(255))},
     widgets: (row, t) => ({answer: {options: translateImportChoices(choicesOf(row), t)}}),
@@ -37,10 +37,10 @@ export function importAnswerRoutes(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     page: (row, t) => ({title: row.written, lead: t('table.answer.changeLead'), verb: t('table.answer.save')}),
     async run(tx, {id}, {answer}, {version}) {
-      const row = await tableAnswers.lockForUpdate(tx, id, 'edit', version)
+      const row = await savedImportAnswers.lockForUpdate(tx, id, 'edit', version)
       if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
-      if (answer === forget) await tableAnswers.remove(tx, row)
-      else await tableAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})
+      if (answer === forget) await savedImportAnswers.remove(tx, row)
+      else await savedImportAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})
       return answer
     },
     flash: (answer) => `table.answer.${answer === forget ? 'forgotten' : 'saved'}`,
@@ -58,12 +58,12 @@ const answerList = (deps: Deps) =>
       return true
     },
     async items({ability, lang, t}) {
-      const rows = await tableAnswers.all(deps.db, ability).execute()
+      const rows = await savedImportAnswers.all(deps.db, ability).execute()
       const units = deps.modules.map(({records}) => records?.Unit).find(Boolean)
       const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
       const offices = unitIds.length > 0 ? await units?.names?.(deps.db, unitIds, lang) : undefined
       return rows
-        .sort((one, other) => inThaiOrder(one.written, other.written))
+        .sort((one, other) => compareThaiText(one.written, other.written))
         .map((row) => ({
           href: importAnswerPath(row.id),
           name: row.written,

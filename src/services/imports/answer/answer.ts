@@ -41,7 +41,7 @@ export const formatImportAnswer = ({answer, choices}: ImportAnswerTable, t: Tran
   translateImportChoices(readJson(choices), t).find(({value}) => value === answer)?.label ?? answer
 
 /** The entity of saved import answers. Each module grants `read` and `edit` for its own area. */
-export const tableAnswers = entity('tableAnswer', {
+export const savedImportAnswers = entity('tableAnswer', {
   subject: 'TableAnswer',
   event: 'table.answer',
   name: 'written',
@@ -88,7 +88,7 @@ export async function saveImportAnswers(
     if (existing ? existing.answer === answer : isPlain) continue
     const about = {question: id, heading: value === undefined ? null : column, written: value ?? column}
     const row = {area, unitId, mark, ...about, answer, choices: JSON.stringify(choices)}
-    await tableAnswers.put(tx, existing, row, existing ? 'changed' : 'added').catch((error) => {
+    await savedImportAnswers.put(tx, existing, row, existing ? 'changed' : 'added').catch((error) => {
       throw isDuplicateKeyError(error) ? conflict('refusal.changed') : error
     })
   }

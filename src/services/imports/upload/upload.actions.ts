@@ -9,17 +9,17 @@ import {
   readSheets,
   sheetLimits,
   sheetMediaTypes,
-  tooManyRows,
+  tooManyRowsRefusal,
 } from '#lib/sheets'
 import {
   type ImportAnswers,
   type ImportQuestion,
+  type ImportTableDefinition,
   isExtraColumnRemark,
   isTargetMismatchRemark,
-  openQuestions,
+  listUnansweredImportQuestions,
   type ParsedTable,
   readTable,
-  type TableForm,
   type TableReadReport,
   unattendedImportAnswers,
 } from '#lib/tables'
@@ -27,7 +27,7 @@ import {readWholeFile, removeFile, storeFile} from '#services/files'
 import {readSetting} from '#services/settings'
 import {acceptsConfirmationQuestions, type Ctx, callerWithSubmission, type FormResult, wantsJson} from '#web'
 import {isReusableAnswer, loadSavedImportAnswers, saveImportAnswers} from '../answer/answer.ts'
-import {countRowNotes, listUnreadColumns} from '../row-notes.ts'
+import {countRowNotes, listIgnoredImportColumns} from '../row-notes.ts'
 import type {ImportHandler, ImportRedirect} from './upload.intake.ts'
 import {
   encryptUploadContent,
@@ -89,7 +89,7 @@ export async function receiveTable(
     const refusal = await dryRunImport(deps, ctx.state.caller, table, takeIn)
     // An error that answering the import's questions cannot fix is reported on the upload form.
     const isOfFile = refusal?.problems.every(({field}) => field === 'file' || field === '')
-    if (refusal && !(isOfFile && (asks || listUnreadColumns(table.reading).length > 0))) throw refusal
+    if (refusal && !(isOfFile && (asks || listIgnoredImportColumns(table.reading).length > 0))) throw refusal
   }
   const waits = asks || isTried
   if (table && !waits && 'atOnce' in intake)
@@ -123,7 +123,7 @@ export async function receiveTable(
 }
 
 function needsUserReview({reading, rows}: ParsedTable, atOnce: boolean): boolean {
-  const open = openQuestions(reading)
+  const open = listUnansweredImportQuestions(reading)
   // If a required column is missing, the user can be asked for one value that applies to all rows (a `whole:`
   // question). Do not ask if the answers would still leave other required columns missing.
   const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
@@ -166,7 +166,10 @@ export async function applyImportAnswers(
   const isUnseen = isTried && JSON.stringify(table.reading) !== JSON.stringify(sent.reading)
   const waits =
     table &&
-    (refusal || isUnseen || table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
+    (refusal ||
+      isUnseen ||
+      table.rows.length === 0 ||
+      ('atOnce' in intake && listUnansweredImportQuestions(table.reading).length > 0))
   return transactWithRedirect(deps, caller, async (tx) => {
     const row = await uploadedTables.lockForUpdate(tx, sent.id, 'read', sent.version)
     const forOffice = can(tx.ability, 'edit', 'TableAnswer', row)
@@ -235,21 +238,21 @@ export async function loadUploadedFile(
 export async function parseTableFile<F extends string>(
   {clock}: Pick<Deps, 'clock'>,
   bytes: Uint8Array,
-  form: TableForm<F>,
+  form: ImportTableDefinition<F>,
   answers: ImportAnswers,
   fileName = '',
 ): Promise<ParsedTable<F>> {
   const {maxRows = sheetLimits.rows} = form
   const sheets = await readSheets(bytes, {rows: Math.min(sheetLimits.rows, maxRows + extraRowAllowance)}).catch(
     (error) => {
-      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(maxRows) : error
+      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRowsRefusal(maxRows) : error
     },
   )
   return readTable(sheets, form, {answers, today: clock.today(), fileName})
 }
 
 /** Stores the parse result of a file that a background job has read. */
-export async function saveImportReading(tx: Tx, keys: Keys, id: string, reading: TableReadReport): Promise<void> {
+export async function saveImportParseResult(tx: Tx, keys: Keys, id: string, reading: TableReadReport): Promise<void> {
   const sent = await findUploadedTable({db: tx.db, keys}, id)
   if (sent) await uploadedTables.update(tx, sent, {contentSealed: encryptUploadContent(keys, {...sent, reading})})
 }
@@ -301,7 +304,7 @@ async function dryRunImport(
   take: (tx: Tx) => Promise<unknown>,
 ): Promise<Refusal | null> {
   reading.trial = {taken: null, problems: []}
-  if (rows.length === 0 || openQuestions(reading).length > 0) return null
+  if (rows.length === 0 || listUnansweredImportQuestions(reading).length > 0) return null
   const error = await transact(deps, {...caller, submission: null}, async (tx) => {
     await take(tx)
     throw rollBack

@@ -2,7 +2,7 @@
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
-import type {ParsedTable, TableForm} from '#lib/tables'
+import type {ImportTableDefinition, ParsedTable} from '#lib/tables'
 import type {ImportScope} from '../answer/answer.ts'
 import type {ImportParameters} from './upload.ts'
 
@@ -27,7 +27,7 @@ export type ImportHandler<F extends string = string> = {
   isEvidence?: true
 } & (
   | {
-      form: TableForm<F>
+      form: ImportTableDefinition<F>
       /**
        * Set if `take` applies the import directly. `take` must then have no effects outside its transaction, because it
        * is run and rolled back for the preview.

@@ -4,10 +4,16 @@
 import {can, type Translate} from '#core'
 import {type Message, newId, readJson} from '#lib'
 import {acceptedSheetExtensions, sheetLimitsMessage} from '#lib/sheets'
-import {type ImportQuestion, isExtraColumnRemark, openQuestions, type TableReadReport, tableMessage} from '#lib/tables'
+import {
+  buildImportMessage,
+  type ImportQuestion,
+  isExtraColumnRemark,
+  listUnansweredImportQuestions,
+  type TableReadReport,
+} from '#lib/tables'
 import {type Ctx, type FieldDefinition, type FormState, field, formModel, translatorFor} from '#web'
 import {hashQuestionKey, translateImportChoices} from '../answer/answer.ts'
-import {buildRowNoteViews, listUnreadColumns} from '../row-notes.ts'
+import {buildRowNoteViews, listIgnoredImportColumns} from '../row-notes.ts'
 import {type UploadedTable, uploadedTablePath} from './upload.ts'
 
 /** Defines the `file` field of a table upload form. The value is null if no file was chosen. */
@@ -46,7 +52,7 @@ function remarksCallout(remarks: TableReadReport['remarks'], t: Translate) {
   return callout(
     names ? 'attention' : 'info',
     'table.remarks',
-    names ? [...others, [tableMessage('remark.extraColumns', {names})]] : others,
+    names ? [...others, [buildImportMessage('remark.extraColumns', {names})]] : others,
     t,
   )
 }
@@ -91,18 +97,18 @@ export function buildImportPanel(ctx: Ctx, sent: UploadedTable | null, open: boo
     form,
     unsent: Object.keys(draft).length > 0,
     questions: may ? all.filter(({answer}) => answer === null) : [],
-    asked: t('table.questions', {count: openQuestions(sent.reading).length}),
+    asked: t('table.questions', {count: listUnansweredImportQuestions(sent.reading).length}),
     columns,
     settled: all.filter(({answer, samples}) => answer !== null && !samples),
     hasChoices: all.some(({answer}) => answer !== null),
     summary: t('table.columns', {read: columns.filter(({answer}) => answer !== 'unread').length, all: columns.length}),
     unfolded:
       may && ((isFirstLook && !columns.every(isPlain)) || Object.keys(draft).length > 0 || sent.location === null),
-    confirms: sent.location === null && openQuestions(sent.reading).length + wrong.length === 0,
+    confirms: sent.location === null && listUnansweredImportQuestions(sent.reading).length + wrong.length === 0,
     submit: t(sent.location === null && !trial?.problems.length ? 'table.goOn' : 'table.readAgain'),
     remarks: remarksCallout(remarks, t),
     problems: callout('attention', trial?.problems.length ? 'table.trial.refused' : 'table.unread', wrong, t),
-    unreadColumns: listUnreadColumns(sent.reading),
+    unreadColumns: listIgnoredImportColumns(sent.reading),
     notes: buildRowNoteViews(sent.reading, t),
     taken: trial?.taken ?? null,
   }

@@ -2,7 +2,7 @@
 import {decodeTime} from 'ulid'
 import {type Deps, transact} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
-import {type ImportQuestion, openQuestions} from '#lib/tables'
+import {type ImportQuestion, listUnansweredImportQuestions} from '#lib/tables'
 import {listRoutes, plainList} from '#services/lists'
 import {formatInstant} from '#thai'
 import {
@@ -62,7 +62,7 @@ const uploadList = (deps: Deps) =>
           ]
             .filter(Boolean)
             .join(' · '),
-          questions: reading ? openQuestions(reading).length : 0,
+          questions: reading ? listUnansweredImportQuestions(reading).length : 0,
         }))
     },
     columns: [{label: 'table.sent.open', of: ({questions}) => String(questions), as: 'number'}],

@@ -7,7 +7,7 @@ import type {ImportScope} from '../answer/answer.ts'
 
 declare module '#core' {
   interface Database {
-    sentTable: SentTable
+    sentTable: UploadedTableRow
   }
 }
 
@@ -15,7 +15,7 @@ declare module '#core' {
  * The database row of an uploaded table. The row has the id of its file and is deleted with the file. `location` is the
  * result page. `draft` holds the answers not yet submitted, as JSON.
  */
-export type SentTable = ImportScope & {
+export type UploadedTableRow = ImportScope & {
   id: string
   kind: string
   accountId: string | null
@@ -36,7 +36,7 @@ export type UploadContent = {
   reading: TableReadReport | null
 }
 
-export type UploadedTable = SentTable & UploadContent
+export type UploadedTable = UploadedTableRow & UploadContent
 
 export const uploadedTablesPath = '/tables'
 export const uploadedTablePath = (id: string): string => `${uploadedTablesPath}/${id}`
@@ -61,7 +61,7 @@ export const encryptUploadContent = (keys: Keys, {name, about, answers, reading}
   seal(keys, purpose, JSON.stringify({name, about, answers, reading}))
 
 /** Decrypts an upload's row. Returns null if the encryption key is lost. */
-export function decryptUpload(keys: Keys, row: SentTable): UploadedTable | null {
+export function decryptUpload(keys: Keys, row: UploadedTableRow): UploadedTable | null {
   try {
     return {...row, ...readJson<UploadContent>(unseal(keys, purpose, row.contentSealed))}
   } catch {

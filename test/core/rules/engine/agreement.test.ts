@@ -1,11 +1,23 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Outcome, Rule} from '#core/rules'
-import {type Catalogue, evaluateByClosures, listRulePeriods, loadCatalogue, parseSubjectFacts} from '#core/rules/engine'
-import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
+import {
+  type Catalogue,
+  evaluateCompiledRule,
+  listRulePeriods,
+  loadCatalogue,
+  parseSubjectFacts,
+} from '#core/rules/engine'
+import {evaluateWithJsonRulesEngine} from '#core/rules/engine/evaluate.ts'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
 import {arbitraryCompleteFacts, arbitraryPartialFacts, arbitraryRuleVersion, midpointDate} from './arbitrary.ts'
-import {buildVersionedCatalogue, type Json, plainSentences, songkranCalendar, testMatterSubject} from './matter.ts'
+import {
+  buildVersionedCatalogue,
+  type Json,
+  minimalOutcomeMessages,
+  songkranCalendar,
+  testRuleSubject,
+} from './matter.ts'
 
 const shipped = loadCatalogue('rules', allRuleSubjects)
 
@@ -15,8 +27,8 @@ const both = async (rule: Rule, input: Json) => {
   const standing = {asOf: midpointDate, calendar: songkranCalendar, facts: read.facts}
   const periods = listRulePeriods(rule, [])
   return {
-    closures: evaluateByClosures(rule, periods, standing),
-    engine: await evaluateByEngine(rule, periods, standing),
+    closures: evaluateCompiledRule(rule, periods, standing),
+    engine: await evaluateWithJsonRulesEngine(rule, periods, standing),
   }
 }
 
@@ -28,13 +40,13 @@ const onlyRule = (catalogue: Catalogue): Rule => [...catalogue.rules.values()][0
  */
 const someRule = fc
   .oneof(
-    arbitraryRuleVersion(testMatterSubject).map((version) => [version]),
-    fc.tuple(arbitraryRuleVersion(testMatterSubject), arbitraryRuleVersion(testMatterSubject)).map(([old, recent]) => [
+    arbitraryRuleVersion(testRuleSubject).map((version) => [version]),
+    fc.tuple(arbitraryRuleVersion(testRuleSubject), arbitraryRuleVersion(testRuleSubject)).map(([old, recent]) => [
       {...old, to: midpointDate},
       {...recent, from: '2027-06-16'},
     ]),
   )
-  .map((versions) => onlyRule(buildVersionedCatalogue(versions, plainSentences)))
+  .map((versions) => onlyRule(buildVersionedCatalogue(versions, minimalOutcomeMessages)))
 
 for (const rule of shipped.rules.values())
   test(`the compiled closures and the rule engine give the same result for ${rule.id}`, async (t) => {
@@ -51,7 +63,7 @@ test('the compiled closures and the rule engine give the same result for any rul
   await fc.assert(
     fc.asyncProperty(
       someRule,
-      fc.array(arbitraryPartialFacts(testMatterSubject), {minLength: 5, maxLength: 10}),
+      fc.array(arbitraryPartialFacts(testRuleSubject), {minLength: 5, maxLength: 10}),
       async (rule, subjects) => {
         for (const facts of subjects) {
           const {closures, engine} = await both(rule, facts)
@@ -69,8 +81,8 @@ test('adding missing facts never changes an outcome that was already decided', a
   await fc.assert(
     fc.asyncProperty(
       someRule,
-      arbitraryPartialFacts(testMatterSubject),
-      arbitraryCompleteFacts(testMatterSubject),
+      arbitraryPartialFacts(testRuleSubject),
+      arbitraryCompleteFacts(testRuleSubject),
       async (rule, facts, whole) => {
         const before = (await both(rule, facts)).engine
         if (before.outcome === 'undecided') return

@@ -10,7 +10,7 @@ import {
   buildTestRuleFiles,
   type Json,
   listCatalogueErrors,
-  testMatterSubject,
+  testRuleSubject,
   validRule,
   validRuleCases,
   validRuleVersion,
@@ -26,7 +26,6 @@ const withBreached = (changes: Json): string[] => {
 }
 const refused = test.macro({
   exec: (t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected),
-  title: (input) => `refused: ${input}`,
 })
 
 test('a valid rule loads without errors', (t) => t.deepEqual(listCatalogueErrors(buildTestRuleFiles(validRule())), []))
@@ -40,7 +39,7 @@ test('the errors of all rule files are reported together', (t) => {
 })
 
 test('rule file errors can be reported in Thai', (t) => {
-  const error = t.throws(() => readCatalogue(buildTestRuleFiles(validRule(), null), [testMatterSubject]), {
+  const error = t.throws(() => readCatalogue(buildTestRuleFiles(validRule(), null), [testRuleSubject]), {
     instanceOf: CatalogueError,
   })
   t.deepEqual(formatCatalogueProblems(error!.problems, 'th'), [
@@ -54,16 +53,16 @@ test('rules are loaded from their folders, and the parameters and standards fold
   for (const {path, text} of buildTestRuleFiles(validRule())) writeFileSync(join(dir, path), text)
   writeFileSync(join(dir, 'parameters/holidays.json'), '{"years": []}')
   writeFileSync(join(dir, 'standards/global-2024.json'), '{"edition": "global-2024"}')
-  t.deepEqual([...loadCatalogue(dir, [testMatterSubject]).rules.keys()], ['interior/answered'])
+  t.deepEqual([...loadCatalogue(dir, [testRuleSubject]).rules.keys()], ['interior/answered'])
   writeFileSync(join(dir, 'interior/other.json'), '{"id"')
-  const error = t.throws(() => loadCatalogue(dir, [testMatterSubject]), {instanceOf: CatalogueError})
+  const error = t.throws(() => loadCatalogue(dir, [testRuleSubject]), {instanceOf: CatalogueError})
   t.regex(error!.message, /^interior\/other\.json: This file is not valid JSON: /)
 })
 
 test('a version’s fingerprint ignores its end date and note, and changes with its parameters, deadline or start date', (t) => {
   const fingerprint = (changes: Json) => {
     const versions = [{...validRuleVersion(), ...changes}]
-    const {rules} = readCatalogue(buildTestRuleFiles({...validRule(), versions}), [testMatterSubject])
+    const {rules} = readCatalogue(buildTestRuleFiles({...validRule(), versions}), [testRuleSubject])
     return rules.get('interior/answered')!.versions[0]!.fingerprint
   }
   const original = fingerprint({})
@@ -298,7 +297,6 @@ test(
 test(
   'rule validation reports an error for a fact with a reserved name',
   refused,
-  () =>
-    listCatalogueErrors([], [{...testMatterSubject, facts: {asOf: {type: 'date', label: testMatterSubject.label}}}]),
+  () => listCatalogueErrors([], [{...testRuleSubject, facts: {asOf: {type: 'date', label: testRuleSubject.label}}}]),
   'subject matter: asOf: The name asOf is already in use. Give this fact another name.',
 )

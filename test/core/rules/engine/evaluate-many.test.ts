@@ -6,9 +6,9 @@ import {arbitraryPartialFacts, midpointDate} from './arbitrary.ts'
 import {
   buildTestCatalogue,
   buildVersionedCatalogue,
-  plainSentences,
+  minimalOutcomeMessages,
   songkranCalendar,
-  testMatterSubject,
+  testRuleSubject,
 } from './matter.ts'
 
 const catalogue = buildTestCatalogue({})
@@ -39,7 +39,7 @@ test('batch evaluation returns a result with reasons for every record, including
 
 test('batch evaluation gives the same result as evaluating one subject', async (t) => {
   await fc.assert(
-    fc.asyncProperty(arbitraryPartialFacts(testMatterSubject), async (facts) => {
+    fc.asyncProperty(arbitraryPartialFacts(testRuleSubject), async (facts) => {
       const {evaluations} = await evaluateSubjects(catalogue, 'matter', [{id: '1', facts}], {
         asOf: midpointDate,
         calendar: songkranCalendar,
@@ -83,7 +83,7 @@ test('batch results, which are stored, omit the values of confidential facts', a
       parameters: {},
       settings: [],
     },
-    plainSentences,
+    minimalOutcomeMessages,
   )
   const subjects = ['1234567890121', '1234567890122'].map((secret) => ({id: secret.slice(-1), facts: {secret}}))
   const {evaluations} = await evaluateSubjects(secretive, 'matter', subjects, {asOf, calendar: songkranCalendar})

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Outcome} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {buildTestCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
+import {buildTestCatalogue, type Json, minimalOutcomeMessages, songkranCalendar} from './matter.ts'
 
 const sound = buildTestCatalogue({})
 
@@ -59,7 +59,7 @@ test('a fact declared as a planned date is used even when it is in the future', 
       requires: {all: [{fact: 'answeredOn', operator: 'onOrBefore', value: {fact: 'endsOn'}}]},
       dueOn: {fact: 'endsOn'},
     },
-    plainSentences,
+    minimalOutcomeMessages,
   )
   t.like(await judged({receivedOn: '2027-01-01', answeredOn: null, endsOn: '2027-06-30'}, '2027-01-02', catalogue), {
     outcome: 'due',
@@ -94,7 +94,7 @@ test('the result includes the rule’s version, fingerprint and parameters', asy
 
 /** Builds a catalogue whose only rule always applies and has these `requires` conditions. */
 const requiring = (requires: Json, parameters: Json = {}) =>
-  buildTestCatalogue({requires, parameters, settings: [], applies: undefined, dueOn: undefined}, plainSentences)
+  buildTestCatalogue({requires, parameters, settings: [], applies: undefined, dueOn: undefined}, minimalOutcomeMessages)
 
 const yes = {urgent: true}
 const no = {urgent: false}

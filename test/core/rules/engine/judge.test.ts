@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Catalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {buildTestCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
+import {buildTestCatalogue, type Json, minimalOutcomeMessages, songkranCalendar} from './matter.ts'
 
 const judged = (facts: Json, asOf: string, catalogue: Catalogue) =>
   evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar})
@@ -20,7 +20,7 @@ const workingDay = buildTestCatalogue(
     requires: {all: [{fact: 'answeredOn', operator: 'known', value: true}]},
     dueOn: {than: 'receivedOn', workingDays: 'workingDays'},
   },
-  plainSentences,
+  minimalOutcomeMessages,
 )
 
 test('a deadline in working days skips weekends and holidays', async (t) => {
@@ -40,9 +40,9 @@ test('a working-day deadline in a year without a holiday table is undecided, and
 
 test('a period counted from an event that has not happened gives no deadline, and comparisons with it fail', async (t) => {
   const known = {all: [{fact: 'answeredOn', operator: 'known', value: true}]}
-  const deadline = buildTestCatalogue({applies: undefined, requires: known}, plainSentences)
+  const deadline = buildTestCatalogue({applies: undefined, requires: known}, minimalOutcomeMessages)
   t.like(await judged({receivedOn: null, answeredOn: null}, '2027-01-15', deadline), {outcome: 'breached', dueOn: null})
-  const comparison = buildTestCatalogue({applies: undefined, dueOn: undefined}, plainSentences)
+  const comparison = buildTestCatalogue({applies: undefined, dueOn: undefined}, minimalOutcomeMessages)
   t.is(await outcomeOf({receivedOn: null, answeredOn: '2027-01-02'}, '2027-01-15', comparison), 'breached')
 })
 
@@ -54,7 +54,7 @@ test('a deadline in months falls on the same day of the month, or on the last da
       requires: {all: [{fact: 'answeredOn', operator: 'known', value: true}]},
       dueOn: {than: 'receivedOn', months: 'months'},
     },
-    plainSentences,
+    minimalOutcomeMessages,
   )
   t.is((await judged({receivedOn: '2027-01-31', answeredOn: null}, '2027-02-01', catalogue)).dueOn, '2027-02-28')
 })
@@ -69,7 +69,7 @@ test('with a `dayBefore` deadline, acting on the reference date itself is too la
       applies: undefined,
       dueOn: eve,
     },
-    plainSentences,
+    minimalOutcomeMessages,
   )
   const facts = {endsOn: '2026-10-01', answeredOn: null}
   t.like(await judged(facts, '2026-09-30', catalogue), {outcome: 'due', dueOn: '2026-09-30'})
@@ -97,7 +97,7 @@ const staged = buildTestCatalogue(
       {than: 'receivedOn', days: 'more'},
     ],
   },
-  plainSentences,
+  minimalOutcomeMessages,
 )
 
 test('a deadline can depend on other facts, and the outcome is undecided if they are unrecorded', async (t) => {
@@ -128,7 +128,7 @@ test('a yearly duty is met until its next due date, and breached after it', asyn
       dueOn: undefined,
       nextOn: until,
     },
-    plainSentences,
+    minimalOutcomeMessages,
   )
   t.like(await judged({answeredOn: '2026-01-15'}, '2027-01-15', catalogue), {outcome: 'met', nextOn: '2027-01-15'})
   t.like(await judged({answeredOn: '2026-01-15'}, '2027-01-16', catalogue), {outcome: 'breached', nextOn: null})

@@ -6,7 +6,7 @@ import {buildHolidayCalendar} from '#thai'
 const label = {th: 'ข้อมูล', en: 'fact'}
 
 /** A rule subject for tests, with at least one fact of each common type. */
-export const testMatterSubject: Subject = {
+export const testRuleSubject: Subject = {
   name: 'matter',
   label: {th: 'เรื่อง', en: 'matter'},
   facts: {
@@ -97,7 +97,7 @@ export const buildVersionedCatalogue = (versions: Json[], ruleChanges: Json = {}
       ...ruleChanges,
       versions: versions.map((version) => ({...validRuleVersion(), ...version})),
     }),
-    [testMatterSubject],
+    [testRuleSubject],
   )
 
 /** A catalogue with one rule whose only version has these changes. */
@@ -108,14 +108,14 @@ export const buildTestCatalogue = (changes: Json, ruleChanges: Json = {}): Catal
  * Placeholder-free messages for each outcome of a test rule. They refer to no facts, so they pass validation whatever
  * the rule's conditions are.
  */
-export const plainSentences = {
+export const minimalOutcomeMessages = {
   sentences: {met: words('-'), due: words('-'), breached: words('-'), 'not-applicable': words('-')},
 }
 
 /**
  * Loads rule files and returns their validation errors, one per line. Returns an empty array if the files are valid.
  */
-export function listCatalogueErrors(texts: RuleText[], subjects: Subject[] = [testMatterSubject]): string[] {
+export function listCatalogueErrors(texts: RuleText[], subjects: Subject[] = [testRuleSubject]): string[] {
   try {
     readCatalogue(texts, subjects)
     return []

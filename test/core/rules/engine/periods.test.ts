@@ -1,7 +1,13 @@
 import test from 'ava'
 import type {Catalogue, OfficeParameter} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {buildTestCatalogue, buildVersionedCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
+import {
+  buildTestCatalogue,
+  buildVersionedCatalogue,
+  type Json,
+  minimalOutcomeMessages,
+  songkranCalendar,
+} from './matter.ts'
 
 const judged = (catalogue: Catalogue, facts: Json, asOf: string, officeParameters: OfficeParameter[] = []) =>
   evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar, officeParameters})
@@ -70,7 +76,7 @@ test('if the date that selects the rule version is unknown, the outcome is undec
       {...version, to: '2026-12-31', parameters: {meetings: 2}},
       {...version, from: '2027-01-01', parameters: {meetings: 4}},
     ],
-    plainSentences,
+    minimalOutcomeMessages,
   )
   const outcome = async (facts: Json) => (await judged(catalogue, facts, '2027-06-01')).outcome
   t.is(await outcome({urgent: true, meetings: 5}), 'met')

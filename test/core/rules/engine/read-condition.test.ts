@@ -12,7 +12,6 @@ const requiring = (...conditions: Json[]): string[] =>
 
 const refused = test.macro({
   exec: (t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected),
-  title: (input) => `refused: ${input}`,
 })
 
 const at = `${file}: versions[0].requires`
@@ -53,7 +52,7 @@ test(
   `${at}.all[0].any: This any is empty, so it would always be true. Add a condition, or remove it.`,
 )
 test(
-  'not',
+  'a condition that uses `not` is rejected',
   refused,
   () => requiring({not: {fact: 'urgent', operator: 'equal', value: true}}),
   `${at}.all[0].not: "not" is not allowed, because it would treat missing information as true. Use the opposite comparison.`,
@@ -112,7 +111,7 @@ test(
   `${at}.all[0].value: blame is not allowed. Allowed values: praise, complaint.`,
 )
 test(
-  'null',
+  'a comparison with null is rejected',
   refused,
   () => requiring({fact: 'routedTo', operator: 'equal', value: null}),
   `${at}.all[0].value: Values cannot be compared with null. Use the operator "known" with true or false.`,

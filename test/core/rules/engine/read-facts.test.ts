@@ -2,7 +2,7 @@ import test from 'ava'
 import {parseSubjectFacts} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {Refusal} from '#lib'
-import {meetingFacts} from '#modules/committee/meeting/meeting.rule-subject.ts'
+import {meetingFactDefinitions} from '#modules/committee/meeting/meeting.rule-subject.ts'
 import {buildTestCatalogue, type Json, songkranCalendar} from './matter.ts'
 
 const sound = buildTestCatalogue({})
@@ -74,7 +74,7 @@ test('an unknown rule ID is rejected with the closest match as a suggestion', as
 })
 
 test('a count above its total is rejected, such as five members present out of four', (t) => {
-  const read = (members: number) => parseSubjectFacts(meetingFacts, {members, present: 5}, '2027-01-15')
+  const read = (members: number) => parseSubjectFacts(meetingFactDefinitions, {members, present: 5}, '2027-01-15')
   t.true(read(5).ok)
   const refused = read(4)
   t.deepEqual(refused.ok ? [] : refused.problems.map(({field, message}) => `${field}: ${message.key}`), [

@@ -4,7 +4,7 @@ import {evalRule, evalRules, listRules, loadCatalogue, testRules} from '#core/ru
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import type {Message} from '#lib'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
-import {buildTestRuleFiles, testMatterSubject, validRule, validRuleCases} from './matter.ts'
+import {buildTestRuleFiles, testRuleSubject, validRule, validRuleCases} from './matter.ts'
 
 const shipped = loadCatalogue('rules', allRuleSubjects)
 const say = ({key, values}: Message) => translator('en')(key, values)
@@ -51,7 +51,7 @@ test('`rules test` reports cases with an unexpected result and cases with invali
     },
     {name: 'cannot be', asOf: '2027-01-15', facts: {recievedOn: null}, expect: 'met'},
   ]
-  const {output, status} = await testRules(readCatalogue(buildTestRuleFiles(validRule(), cases), [testMatterSubject]))
+  const {output, status} = await testRules(readCatalogue(buildTestRuleFiles(validRule(), cases), [testRuleSubject]))
   t.is(status, 1)
   t.is(output.cases, 8)
   t.like(output.failed, [

@@ -2,7 +2,13 @@ import test from 'ava'
 import {formatResultSentence} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {buildTestCatalogue, buildVersionedCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
+import {
+  buildTestCatalogue,
+  buildVersionedCatalogue,
+  type Json,
+  minimalOutcomeMessages,
+  songkranCalendar,
+} from './matter.ts'
 
 const sound = buildTestCatalogue({})
 
@@ -39,7 +45,7 @@ test('an undecided result names the years without a holiday table', async (t) =>
       requires: {all: [{fact: 'answeredOn', operator: 'known', value: true}]},
       dueOn: {than: 'receivedOn', workingDays: 'workingDays'},
     },
-    plainSentences,
+    minimalOutcomeMessages,
   )
   t.deepEqual(await sentences({receivedOn: '2028-01-03', answeredOn: null}, '2028-02-05', catalogue), [
     'ข้อมูลไม่พอวินิจฉัย เพราะยังไม่มีตารางวันหยุดราชการของปี พ.ศ. 2571',
@@ -67,7 +73,7 @@ test('booleans, numbers and lists are formatted for reading in a result sentence
     {requires, parameters: {least: 12500.5}, settings: [], applies: undefined, dueOn: undefined},
     {
       sentences: {
-        ...plainSentences.sentences,
+        ...minimalOutcomeMessages.sentences,
         breached: text('{{urgent}} | {{weight}} | {{ least }} | {{duties}} | {{expected.duties}} | {{kind}}'),
       },
     },
@@ -80,7 +86,7 @@ test('booleans, numbers and lists are formatted for reading in a result sentence
 })
 
 const breachedSaying = (breached: Json) =>
-  buildTestCatalogue({}, {sentences: {...plainSentences.sentences, breached}} as Json)
+  buildTestCatalogue({}, {sentences: {...minimalOutcomeMessages.sentences, breached}} as Json)
 
 test('a result sentence can show the number of days late, counting a leap day correctly', async (t) => {
   const catalogue = breachedSaying({th: 'ช้า {{late.answeredOn}} วัน', en: 'Days late: {{late.answeredOn}}.'})
@@ -126,7 +132,7 @@ test('an alternative result message is not used when its condition depends on a 
   }))
   const catalogue = buildTestCatalogue(
     {requires, parameters: {}, settings: [], dueOn: undefined},
-    {sentences: {...plainSentences.sentences, breached: {th: 'ปกติ', en: 'plain', instead}}},
+    {sentences: {...minimalOutcomeMessages.sentences, breached: {th: 'ปกติ', en: 'plain', instead}}},
   )
   const facts = {receivedOn: '2027-01-01', answeredOn: null}
   t.is((await sentences(facts, '2027-02-05', catalogue))[1], 'plain')

@@ -4,7 +4,7 @@ import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {readText} from '#lib'
 import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
-import {buildTestRuleFiles, type Json, testMatterSubject} from './matter.ts'
+import {buildTestRuleFiles, type Json, testRuleSubject} from './matter.ts'
 
 const shipped = 'rules'
 
@@ -29,13 +29,13 @@ test('every shipped rule has a summary in both languages, without hard-coded num
 test('the example rule in docs/developing/rules.md is valid, and its test cases pass', async (t) => {
   const manual = readText(new URL('../../../../docs/developing/rules.md', import.meta.url))
   const [rule = '', cases = ''] = [...manual.matchAll(/```json\n([\s\S]*?)```/g)].map((match) => match[1]!)
-  const day = {type: 'date', label: testMatterSubject.label} as const
+  const day = {type: 'date', label: testRuleSubject.label} as const
   const facts = {receivedOn: day, grantedOn: day, refusedOn: day}
   const both = JSON.parse(cases) as Json[]
   const four = [...both, ...both.map((one) => ({...one, name: `${one.name} (2)`}))]
   const place = 'data-protection/request-answered'
   const catalogue = readCatalogue(buildTestRuleFiles(rule, four, place), [
-    {name: 'request', label: testMatterSubject.label, facts},
+    {name: 'request', label: testRuleSubject.label, facts},
   ])
   t.deepEqual(await runRuleCases(catalogue), {cases: 4, failed: []})
 })

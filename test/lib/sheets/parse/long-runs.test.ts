@@ -6,7 +6,7 @@ import test from 'ava'
 import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {readTable} from '#lib/tables'
 import {splitNameCell} from '#modules/personnel/workbook/name-parts.ts'
-import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
+import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {splitTitleAndLevel} from '#modules/personnel/workbook/position-vocabulary.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {buildTestZip} from '../../../support/formats/zip.ts'
@@ -53,7 +53,7 @@ test('a cell of more than 1,000 characters is not split into fields', (t) => {
     lengths.add(text.length)
     return null
   }
-  const form = officialsForm([], today)
+  const form = buildPersonnelImportFormat([], today)
   const columns = form.columns.map((column) => (column.field === 'firstName' ? {...column, split} : column))
   const lines = [['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ...[1000, 1001].map((length) => ['ก'.repeat(length), 'ดา', 'นิติกร'])]
   const sheet = {name: '', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
@@ -64,7 +64,7 @@ test('a cell of more than 1,000 characters is not split into fields', (t) => {
 test('a very long sheet title is not searched for a unit name', (t) => {
   const lines = [[`ก${run('1,')}ข`], ['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ['มุก', 'ดา', 'นิติกร']]
   const sheet = {name: '', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
-  t.notThrows(() => readTable([sheet], officialsForm([], today), {today}))
+  t.notThrows(() => readTable([sheet], buildPersonnelImportFormat([], today), {today}))
 })
 
 test('an .xlsb cell in column four billion is rejected without iterating over the columns', async (t) => {

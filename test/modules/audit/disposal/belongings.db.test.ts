@@ -2,7 +2,7 @@ import test from 'ava'
 import {readSchemaLines, translator} from '#core'
 import {engagementDependentTables} from '#modules/audit/disposal/dependent-rows.store.ts'
 import {auditResultsLivePage} from '#modules/audit/follow-up/annual-report/live.ts'
-import {readTrackRecords} from '#modules/audit/planning/universe/track-record.store.ts'
+import {loadAuditHistoryLookup} from '#modules/audit/planning/universe/track-record.store.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../../support/app.ts'
@@ -10,7 +10,7 @@ import {onceOf} from '../../../support/database.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
 import {listBrokenPages} from '../../../support/page-faults.ts'
 import {signedInClient} from '../../../support/people.ts'
-import {disposalListActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
 import {dumpRowsByTable} from '../../../support/privacy/remains.ts'
 
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
@@ -44,7 +44,7 @@ test('the example’s engagements can be destroyed singly and then all together,
   const auditor = await as('chief-auditor')
   const chief = await as('head-of-office')
   const governor = await as('governor')
-  const {listed, offered, hold} = disposalListActions(t, deps, {chief, governor})
+  const {listed, offered, hold} = createRecordDisposalActions(t, deps, {chief, governor})
   const ended = '2027-01-15'
   await db
     .updateTable('engagement')
@@ -67,7 +67,9 @@ test('the example’s engagements can be destroyed singly and then all together,
   const {unitId = '', provinceId = ''} = all[0] ?? {}
   const things = await db.selectFrom('auditable').selectAll().execute()
   const lastAudited = async () =>
-    things.map(await readTrackRecords(db, unitId)).flatMap((it) => (it.audits.length > 0 ? [it.lastAuditedOn] : []))
+    things
+      .map(await loadAuditHistoryLookup(db, unitId))
+      .flatMap((it) => (it.audits.length > 0 ? [it.lastAuditedOn] : []))
   async function destroy() {
     const list = await listed(auditor, 'audit')
     t.is(await list.sign(governor, {outcome: 'approve'}), 200)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {buildAuditUnitConduct, loadConductRows} from '#modules/audit'
+import {buildAuditUnitWorkSummary, loadAuditUnitWorkRecords} from '#modules/audit'
 import {recordDistribution} from '#modules/audit/fieldwork/report/distribution.actions.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
@@ -10,20 +10,20 @@ import {buildTextUpload} from '../../../support/answers.ts'
 import {auditRetentionExpiredOn, setUpAuditDisposals} from '../../../support/audit/audit-disposals.ts'
 import {idFromPath, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {
+  engagementLifecycleStages,
   engagementOffice,
-  engagementWalkStages,
   submitLinkedForm,
   today,
 } from '../../../support/audit/engagement-walk.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
-import {auditedAgency} from '../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {insertTestLedger} from '../../../support/audit/ledgers.ts'
 import {createEngagementInState, workingPaperInput} from '../../../support/audit/working-papers.ts'
 import {submitTortStep} from '../../../support/external-findings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {privacyRootPath} from '../../../support/privacy/disposals.ts'
 import {dumpRowsByTable, findTablesContaining} from '../../../support/privacy/remains.ts'
-import {engagementSampleInput, unitWithAppointedAssessor} from '../../../support/quality/assessors.ts'
+import {engagementSampleInput, setUpAssessmentWithAssessor} from '../../../support/quality/assessors.ts'
 import {workbookWithLayouts} from '../../../support/services/sent-tables.ts'
 
 const word = 'ควายเผือก'
@@ -50,7 +50,7 @@ test('destroying an audit removes all of its text, including manually deleted re
   const office = await engagementOffice(t)
   const {deps, people, engagement, made} = office
   const {chief, auditor, contact, peer, hr} = people
-  for (const {state, come} of engagementWalkStages) {
+  for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
     if (state !== 'fieldwork') continue
     await submitLinkedForm(t, auditor, `${engagement}/team/impairments/new`, {what: word, declaredOn: '1/1/2570'})
@@ -141,8 +141,8 @@ test('destroying an audit removes all of its text, including manually deleted re
     ).groups
   t.like(await measured('2571-1', 'planCarriedOut'), [{tone: 'good'}])
   t.deepEqual(await measured('2570-2', 'papersReviewed'), [])
-  const {begun} = buildAuditUnitConduct(
-    await loadConductRows(deps.db, office.unit, '2027-01-01', auditRetentionExpiredOn),
+  const {begun} = buildAuditUnitWorkSummary(
+    await loadAuditUnitWorkRecords(deps.db, office.unit, '2027-01-01', auditRetentionExpiredOn),
     '2027-01-01',
     auditRetentionExpiredOn,
   )
@@ -161,7 +161,7 @@ test('destroying an audit removes all of its text, including manually deleted re
 })
 
 test('a cancelled audit’s retention period starts when its last finding or tort case ends', async (t) => {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   const {deps, chief, engagementId, issued, bring} = office
   const {on, offered, approved} = await setUpAuditDisposals(t, office)
   const id = await issued({damage: '100'})
@@ -232,7 +232,7 @@ test('the Chief of the Provincial Office, as an auditee, cannot see or sign the 
 })
 
 test('an audit cannot be destroyed while another audit uses one of its attachments as evidence', async (t) => {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   const {deps, unit, agency, chief, contact, address: path, engagementId, bring} = office
   const {on, offered, destroyed} = await setUpAuditDisposals(t, office)
   await postAccepted(t, chief, `${path}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
@@ -282,7 +282,7 @@ test('the history of a deleted working paper that is not linked to an audit is p
 })
 
 test('engagements sampled by an open quality assessment cannot be destroyed, and destroyed engagements cannot be sampled', async (t) => {
-  const office = await unitWithAppointedAssessor(t)
+  const office = await setUpAssessmentWithAssessor(t)
   const {deps, chief, assessment, sampled, others} = office
   const {on, offered, destroyed} = await setUpAuditDisposals(t, office)
   await writeFixture(deps, async (db, tx) => {

@@ -4,9 +4,9 @@ import {transact} from '#core'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {auditRetentionExpiredOn, setUpAuditDisposals} from '../../../support/audit/audit-disposals.ts'
 import {idFromPath} from '../../../support/audit/audit-plans.ts'
-import {engagementOffice, engagementWalkStages} from '../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice} from '../../../support/audit/engagement-walk.ts'
 import {onServer} from '../../../support/database.ts'
-import {withMail} from '../../../support/services/smtp.ts'
+import {startTestMailServer} from '../../../support/services/smtp.ts'
 
 onServer(test)(
   'destroying an audit removes its emails and search entries, even if users send and read its documents at the same time',
@@ -14,8 +14,8 @@ onServer(test)(
     t.timeout(60_000)
     const office = await engagementOffice(t)
     const {deps, people, made} = office
-    for (const {come} of engagementWalkStages) await come(t, office)
-    await withMail(t, deps)
+    for (const {come} of engagementLifecycleStages) await come(t, office)
+    await startTestMailServer(t, deps)
     const send = (paper: string) =>
       people.chief.client.post(`/dispatch/Engagement/${idFromPath(office.engagement)}/${paper}`, {
         addresses: 'a@example.go.th',

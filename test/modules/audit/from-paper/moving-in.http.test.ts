@@ -1,9 +1,13 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {auditOffice} from '../../../support/audit/audit-office.ts'
-import {auditUnitWithDraftPlan, readPaperActs, submitWithScan} from '../../../support/audit/audit-paper.ts'
-import {buildCsvUploads, enterExistingAuditWork, findingHeadings} from '../../../support/moving-in/audit.ts'
-import {newOffice} from '../../../support/new-office.ts'
+import {
+  readActionsSignedOnPaper,
+  setUpAuditUnitWithDraftPlan,
+  submitWithScan,
+} from '../../../support/audit/audit-paper.ts'
+import {buildCsvUploads, enterExistingAuditWork, findingImportCsvHeader} from '../../../support/moving-in/audit.ts'
+import {setUpEmptyInstallation} from '../../../support/new-office.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {searchResultUrls} from '../../../support/services/search.ts'
 
@@ -21,7 +25,7 @@ test('an audit unit enters its existing plan, audit and findings with their actu
   const findings = await db.selectFrom('finding').selectAll().execute()
   t.like(findings, {length: 20, 0: {source: 'own', issuedOn: '2026-06-15', lastFollowedUpOn: '2026-12-15'}})
   t.is((await submitWithScan(client, `${engagement}/from-paper`, underWay)).status, 409)
-  const [{correct = ''} = {}] = await readPaperActs(client, engagement)
+  const [{correct = ''} = {}] = await readActionsSignedOnPaper(client, engagement)
   t.is((await submitWithScan(client, correct, {doneOn: '1/10/2569', reason: 'พิมพ์ผิด'}, [])).status, 422)
   t.is((await submitWithScan(client, correct, {doneOn: '19/11/2569', reason: 'พิมพ์ผิด'}, [])).status, 303)
   t.like(await db.selectFrom('engagement').selectAll().executeTakeFirst(), {
@@ -43,17 +47,17 @@ test('an audit unit enters its existing plan, audit and findings with their actu
 })
 
 test('a findings import with an invalid row is rejected entirely, and importing a file twice adds no duplicates', async (t) => {
-  const {deps, record, refused} = await auditUnitWithDraftPlan(t)
+  const {deps, record, refused} = await setUpAuditUnitWithDraftPlan(t)
   const row = (day: string) => `${agency},เรื่อง ${day},ยส 1/2,${day},ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`
-  const wrong = buildCsvUploads([findingHeadings, row('15/6/2569'), row('15/6/2570')])
+  const wrong = buildCsvUploads([findingImportCsvHeader, row('15/6/2569'), row('15/6/2570')])
   t.regex(await refused('/audit/findings/import', {}, wrong), /แถว 3 วันที่แจ้ง: ยังไม่ถึงวันที่ที่ระบุ/)
   for (const _ of [1, 2])
-    await record('/audit/findings/import', {}, buildCsvUploads([findingHeadings, row('15/6/2569')]))
+    await record('/audit/findings/import', {}, buildCsvUploads([findingImportCsvHeader, row('15/6/2569')]))
   t.is((await deps.db.selectFrom('finding').select('id').execute()).length, 1)
 })
 
 test('if the office has no audit unit, the page explains who can create the unit', async (t) => {
-  const {deps, as, addUnits} = await newOffice(t)
+  const {deps, as, addUnits} = await setUpEmptyInstallation(t)
   await addUnits()
   await deps.db.updateTable('unit').set({kind: 'group'}).where('kind', '=', 'audit-unit').execute()
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
@@ -61,8 +65,11 @@ test('if the office has no audit unit, the page explains who can create the unit
 })
 
 test('an auditee’s response and progress letters are recorded with their dates and can be withdrawn, as can a mistaken finding', async (t) => {
-  const {deps, chief, record, refused} = await auditUnitWithDraftPlan(t)
-  const table = buildCsvUploads([findingHeadings, `${agency},เรื่อง,ยส 1/2,15/6/2569,ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`])
+  const {deps, chief, record, refused} = await setUpAuditUnitWithDraftPlan(t)
+  const table = buildCsvUploads([
+    findingImportCsvHeader,
+    `${agency},เรื่อง,ยส 1/2,15/6/2569,ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`,
+  ])
   await record('/audit/findings/import', {}, table)
   const row = () => deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
   const path = `/audit/findings/${(await row()).id}`
@@ -75,7 +82,7 @@ test('an auditee’s response and progress letters are recorded with their dates
   t.regex(await refused(`${path}/answer-letter`, answer), /ชี้แจงแล้ว/)
   await record(`${path}/progress-letter`, progress)
   t.like(await row(), {respondedOn: '2026-07-01', doneReportedOn: '2026-08-01'})
-  const [first = '', second = ''] = (await readPaperActs(chief.client, path)).map(({withdraw}) => withdraw)
+  const [first = '', second = ''] = (await readActionsSignedOnPaper(chief.client, path)).map(({withdraw}) => withdraw)
   t.regex(await refused(first, {reason: 'ผิด'}, []), /มีการบันทึกขั้นตอนถัดไปแล้ว/)
   for (const each of [second, first]) await record(each, {reason: 'ผิด'}, [])
   t.like(await row(), {state: 'issued', respondedOn: null, percent: null, doneReportedOn: null})
@@ -86,7 +93,7 @@ test('an auditee’s response and progress letters are recorded with their dates
 })
 
 test('entering an existing plan, audit and findings into a new installation causes no breach', async (t) => {
-  const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t, {today: '2027-01-25'})
   await start()
   await addUnits()
   const unit = await deps.db.selectFrom('unit').selectAll().where('kind', '=', 'audit-unit').executeTakeFirstOrThrow()

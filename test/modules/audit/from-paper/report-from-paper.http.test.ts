@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {auditResultsLivePage} from '#modules/audit/follow-up/annual-report/live.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {auditOffice} from '../../../support/audit/audit-office.ts'
-import {readPaperActs, scan, submitWithScan} from '../../../support/audit/audit-paper.ts'
+import {readActionsSignedOnPaper, scan, submitWithScan} from '../../../support/audit/audit-paper.ts'
 import {extractFormErrors, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
 import {
@@ -11,7 +11,7 @@ import {
   engagementReadyForReport,
   writeAndSubmitReport,
 } from '../../../support/audit/reports.ts'
-import {enterExistingAuditWork, fieldworkFromPaperInput} from '../../../support/moving-in/audit.ts'
+import {enterExistingAuditWork, pastFieldworkStartInput} from '../../../support/moving-in/audit.ts'
 
 const reason = 'พิมพ์ผิด'
 const noted = {doneOn: '21/12/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/61'}
@@ -57,7 +57,7 @@ test('last year’s annual report recorded from paper shows only its scan, and t
   t.is((await chief.client.get(`${report}/print`)).status, 404)
   await post(422, annualForm, paper, [scan])
   await post(409, `${report}/revision`, {reason})
-  const [{correct = '', withdraw = ''} = {}] = await readPaperActs(chief.client, report)
+  const [{correct = '', withdraw = ''} = {}] = await readActionsSignedOnPaper(chief.client, report)
   await post(422, correct, {...noted, doneOn: '1/9/2568', reason})
   await post(303, correct, {...noted, doneOn: '20/11/2569', reason})
   t.like(await stored(), {state: 'noted', notedOn: '2026-11-20'})
@@ -101,10 +101,10 @@ test('a paper report’s dates can be corrected if they stay in sequence, and th
   const {chief, engagement, form, post, row} = await movedIn(t)
   await post(303, form, reported, [scan])
   await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
-  const [, {correct = '', withdraw = ''} = {}] = await readPaperActs(chief.client, engagement)
+  const [, {correct = '', withdraw = ''} = {}] = await readActionsSignedOnPaper(chief.client, engagement)
   for (const doneOn of ['14/12/2569', '26/12/2569']) await post(422, correct, {...noted, doneOn, reason})
   await post(303, correct, {...noted, doneOn: '22/12/2569', reason})
-  const typed = {...reported, ...fieldworkFromPaperInput, title: (await row()).title, closedOn: '25/12/2569', reason}
+  const typed = {...reported, ...pastFieldworkStartInput, title: (await row()).title, closedOn: '25/12/2569', reason}
   await post(422, `${engagement}/correction`, {...typed, reportSubmittedOn: '23/12/2569'})
   await post(303, `${engagement}/correction`, {...typed, reportSubmittedOn: '16/12/2569'})
   t.like(await row(), {reportSubmittedOn: '2026-12-16', reportDecidedOn: '2026-12-22'})
@@ -114,7 +114,7 @@ test('a paper report’s dates can be corrected if they stay in sequence, and th
   t.like(await row(), {state: 'fieldwork', fieldworkEndedOn: null, reportDecidedOn: null, atReport: null})
   await post(303, form, reported, [scan])
   await post(303, `${engagement}/distribution/report`, sending)
-  await post(409, (await readPaperActs(chief.client, engagement))[1]?.withdraw ?? '', {reason})
+  await post(409, (await readActionsSignedOnPaper(chief.client, engagement))[1]?.withdraw ?? '', {reason})
 })
 
 test('a report cannot be recorded from paper for an audit that has findings in Mukda', async (t) => {

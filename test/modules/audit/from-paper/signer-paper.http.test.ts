@@ -10,13 +10,13 @@ import {
   planItemInput,
   postAccepted,
   readPageJson,
-  returnInput,
+  returnForRevisionInput,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
-import {engagementOffice, engagementWalkStages} from '../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice} from '../../../support/audit/engagement-walk.ts'
 import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
-import {rewordAs} from '../../../support/audit/rewording.ts'
-import {auditorRelativeInput, engagementToSchedule} from '../../../support/audit/schedule.ts'
+import {editWordingAndAssertAccess} from '../../../support/audit/rewording.ts'
+import {auditorRelativeInput, setUpUnscheduledEngagement} from '../../../support/audit/schedule.ts'
 import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {recordAndEnforceOrder, setRetirementDate} from '../../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -46,7 +46,7 @@ for (const kind of ['declared', 'kin'])
     t.regex(await printedText(chief.client, print), /\(ร่าง\).*ให้ผู้ตรวจสอบอื่นทำส่วนนั้น/s)
     t.is((await governor.client.get(print)).status, 404)
     t.is((await assign()).status, 422, 'a draft lifts no bar')
-    const assertArchived = await rewordAs(t, chief, governor, {print, from: disclose})
+    const assertArchived = await editWordingAndAssertAccess(t, chief, governor, {print, from: disclose})
     t.is((await readPageJson(chief, disclose)).form.fields.safeguard.value, safeguard)
     const signed = {...(await input()), disclosureLetter: 'มห 0017.6/40', disclosedOn: today}
     t.is((await chief.client.upload(disclose, signed, [scan])).status, 303)
@@ -67,7 +67,7 @@ test('a printed finding is marked as a draft until it is issued, and a report th
   await office.issued()
   t.notRegex(await printedText(chief.client, `${finding}/print`), draftMark)
   await office.bring({responseDueOn: '2027-01-14'})
-  await postAccepted(t, governor, `${await office.sendsUp()}/signature`, returnInput)
+  await postAccepted(t, governor, `${await office.sendsUp()}/signature`, returnForRevisionInput)
   t.regex(await printedText(chief.client, `${report}/print?edition=1`), draftMark)
 })
 
@@ -78,7 +78,7 @@ test('plan, programme and matrix are marked as drafts until they are approved', 
       draftMark.test(await printedText(office.people.chief.client, `${office.engagement}/${name}/print`)),
     )
   t.deepEqual(await areMarked(), [true, true, true])
-  for (const {state, come} of engagementWalkStages) {
+  for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
     if (state === 'fieldwork') break
   }
@@ -145,7 +145,7 @@ test('a response that comes after the report was proposed is printed on the rout
 })
 
 test('the printed notice warns if it has no audit dates, and the printed schedule warns of days after an auditor’s retirement', async (t) => {
-  const {deps, chief, auditor, other, engagement, place} = await engagementToSchedule(t)
+  const {deps, chief, auditor, other, engagement, place} = await setUpUnscheduledEngagement(t)
   const notice = () => printedText(chief.client, `${engagement}/notice/print`)
   const schedule = () => printedText(chief.client, '/audit/schedule/print?year=2571')
   t.regex(await notice(), /ยังไม่ได้กำหนดวันเข้าตรวจ/)

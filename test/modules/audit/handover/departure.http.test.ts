@@ -16,11 +16,11 @@ import {procedureInput} from '../../../support/audit/programmes.ts'
 import {
   acceptScheduleInput,
   auditorRelativeInput,
-  engagementToSchedule,
   readScheduleSlots,
   schedule2571Path,
   scheduleProposal2571Path,
   scheduleSlotInput,
+  setUpUnscheduledEngagement,
 } from '../../../support/audit/schedule.ts'
 import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {
@@ -39,7 +39,7 @@ const reassign = /มอบหมายผู้รับงานแทนผ�
  * third auditor has no assignments.
  */
 async function office(t: ExecutionContext) {
-  const made = await engagementToSchedule(t)
+  const made = await setUpUnscheduledEngagement(t)
   const {deps, unit, staff, chief, other, agency, engagement, place} = made
   const thirdId = await insertTestOfficial(deps, unit, {firstName: 'สาม'})
   const third = await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})

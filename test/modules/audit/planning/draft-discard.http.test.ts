@@ -9,7 +9,7 @@ import {
   planItemInput,
   postAccepted,
   readPageJson,
-  returnInput,
+  returnForRevisionInput,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
 
@@ -63,7 +63,7 @@ test('discarding a returned plan removes its pending task, and its approval requ
   const {chief, governor, plan, propose} = office
   await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
   const paper = await propose()
-  await postAccepted(t, governor, `${paper}/signature`, returnInput)
+  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   const waits = async () => JSON.stringify(await readPageJson(chief, '/')).includes('แก้ไขเรื่องที่ถูกส่งกลับ')
   t.true(await waits())
   await discarded(t, chief, plan, '/audit/plans')

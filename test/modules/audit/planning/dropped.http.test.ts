@@ -1,13 +1,13 @@
 import test from 'ava'
-import {readPaperActs} from '../../../support/audit/audit-paper.ts'
+import {readActionsSignedOnPaper} from '../../../support/audit/audit-paper.ts'
 import {postAccepted} from '../../../support/audit/audit-plans.ts'
 import {confirmAsSecondPerson} from '../../../support/personnel/comparison.ts'
-import {alertTexts} from '../../../support/services/alerts.ts'
-import {fourAccountOffice} from '../../../support/services/four-accounts.ts'
+import {readOpenAlertTexts} from '../../../support/services/alerts.ts'
+import {setUpFourAccountOffice} from '../../../support/services/four-accounts.ts'
 import {
+  createPlannedAudit,
   draftPlan,
-  earlierFinding,
-  plannedAudit,
+  importUnansweredFinding,
   submitAcceptedWithScan,
   today,
 } from '../../../support/services/paper-acts.ts'
@@ -15,15 +15,15 @@ import {
 const reason = 'ไม่จำเป็นแล้ว'
 
 test('cancelling an audit of the approved plan alerts the overseers', async (t) => {
-  const office = await fourAccountOffice(t)
-  const engagement = await plannedAudit(t, office)
-  t.deepEqual(await alertTexts(office.hr.client), [])
+  const office = await setUpFourAccountOffice(t)
+  const engagement = await createPlannedAudit(t, office)
+  t.deepEqual(await readOpenAlertTexts(office.hr.client), [])
   await submitAcceptedWithScan(t, office.auditor, `${engagement}/cancellation`, {reason}, [])
-  t.regex((await alertTexts(office.hr.client)).join(), /ยกเลิกงานตรวจสอบ.*ปรับปรุงถนน/)
+  t.regex((await readOpenAlertTexts(office.hr.client)).join(), /ยกเลิกงานตรวจสอบ.*ปรับปรุงถนน/)
 })
 
 test('withdrawing the approval of a plan amendment alerts the oversight officers', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {auditor, hr, governor} = office
   const plan = await draftPlan(t, office)
   await submitAcceptedWithScan(t, auditor, `${plan}/from-paper`, {doneOn: '25/9/2569', signer: governor.name})
@@ -32,9 +32,9 @@ test('withdrawing the approval of a plan amendment alerts the oversight officers
     hr.client,
     await submitAcceptedWithScan(t, auditor, `${plan}/from-paper`, {doneOn: today, signer: governor.name}),
   )
-  const amendment = (await readPaperActs(auditor.client, plan)).find(({doneOn}) => doneOn === '2027-01-25')
+  const amendment = (await readActionsSignedOnPaper(auditor.client, plan)).find(({doneOn}) => doneOn === '2027-01-25')
   await submitAcceptedWithScan(t, auditor, amendment?.withdraw ?? '', {reason}, [])
-  t.regex((await alertTexts(hr.client)).join(), /ถอนการอนุมัติแผน/)
+  t.regex((await readOpenAlertTexts(hr.client)).join(), /ถอนการอนุมัติแผน/)
 })
 
 for (const [when, recordedAt, count] of [
@@ -42,20 +42,20 @@ for (const [when, recordedAt, count] of [
   ['later raises an', '2027-01-20T02:00:00.000Z', 1],
 ] as const)
   test(`withdrawing an earlier finding ${when} alert`, async (t) => {
-    const office = await fourAccountOffice(t)
-    const id = await earlierFinding(t, office)
+    const office = await setUpFourAccountOffice(t)
+    const id = await importUnansweredFinding(t, office)
     await office.deps.db.updateTable('finding').set({recordedAt}).execute()
     await submitAcceptedWithScan(t, office.auditor, `/audit/findings/${id}/mistake`, {reason}, [])
-    t.is((await alertTexts(office.hr.client)).length, count)
+    t.is((await readOpenAlertTexts(office.hr.client)).length, count)
   })
 
 test('closing a tort liability case early alerts the oversight officers', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {deps, auditor, hr} = office
-  const steps = `/audit/findings/${await earlierFinding(t, office)}/tort/steps/new`
+  const steps = `/audit/findings/${await importUnansweredFinding(t, office)}/tort/steps/new`
   await deps.db.updateTable('finding').set({damage: 500_000}).execute()
   await submitAcceptedWithScan(t, auditor, `${steps}/reported`, {onDay: today, letter: 'มห 1/1', amount: '5,000'}, [])
-  t.deepEqual(await alertTexts(hr.client), [])
+  t.deepEqual(await readOpenAlertTexts(hr.client), [])
   await submitAcceptedWithScan(t, auditor, `${steps}/closed`, {onDay: today, words: reason}, [])
-  t.regex((await alertTexts(hr.client)).join(), /ความรับผิดทางละเมิด/)
+  t.regex((await readOpenAlertTexts(hr.client)).join(), /ความรับผิดทางละเมิด/)
 })

@@ -3,7 +3,7 @@ import {
   planItemInput,
   postAccepted,
   readPageJson,
-  returnInput,
+  returnForRevisionInput,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../support/audit/auditables.ts'
@@ -31,7 +31,7 @@ test('submitting a plan locks the audit universe and risk scores, and returning 
   for (const {status} of await Promise.all(refused)) t.is(status, 409)
   const typed = await auditor.client.post(universe, auditableInput(agency, {name: 'เพิ่มทีหลัง'}))
   t.regex(typed.text, /value="เพิ่มทีหลัง"/)
-  await postAccepted(t, governor, `${paper}/signature`, returnInput)
+  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   await postAccepted(t, auditor, universe, auditableInput(agency, {name: 'เพิ่มทีหลัง'}))
   await postAccepted(t, chief, '/audit/risk/reopening/2571')
   await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))

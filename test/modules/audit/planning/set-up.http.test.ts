@@ -1,14 +1,14 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {auditUnitWithDraftPlan} from '../../../support/audit/audit-paper.ts'
+import {setUpAuditUnitWithDraftPlan} from '../../../support/audit/audit-paper.ts'
 import {postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {newOffice} from '../../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../../support/new-office.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 test('in a new office, audit forms link to their missing prerequisites before anything is typed', async (t) => {
-  const {deps, as, addUnits} = await newOffice(t)
+  const {deps, as, addUnits} = await setUpEmptyInstallation(t)
   await addUnits()
   const units = await deps.db.selectFrom('unit').selectAll().execute()
   const agency = units.find(({name}) => name.startsWith('สำนักงานคลัง'))!
@@ -52,7 +52,7 @@ test('another auditor in the personnel register is treated as available to revie
 })
 
 test('an import template’s example row is imported only after an agency is filled in', async (t) => {
-  const {chief, plan, deps} = await auditUnitWithDraftPlan(t)
+  const {chief, plan, deps} = await setUpAuditUnitWithDraftPlan(t)
   for (const [path, table, count] of [
     [`${plan}/import`, 'planItem', 1],
     ['/audit/findings/import', 'finding', 0],
@@ -71,7 +71,7 @@ test('an import template’s example row is imported only after an agency is fil
 })
 
 test('in a new office, an empty risk plan links the internal control secretary to the form for the first risk', async (t) => {
-  const {deps, as, addUnits} = await newOffice(t)
+  const {deps, as, addUnits} = await setUpEmptyInstallation(t)
   await addUnits()
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
   const client = await as('control-secretary', provinceId)

@@ -7,7 +7,7 @@ import {addDays} from '#thai'
 import type {Staff} from '../../../support/audit/audit-office.ts'
 import {postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {insertTestWorkingPaper, writeFixture} from '../../../support/audit/findings.ts'
-import {auditedAgency, findingResponseInput} from '../../../support/audit/follow-up.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {onceOf} from '../../../support/database.ts'
 import {externalFindingInput, readFormVersion, submitTortStep} from '../../../support/external-findings.ts'
 import {quick} from '../../../support/marks.ts'
@@ -22,7 +22,7 @@ const listed = async (who: Staff, what: RegExp): Promise<string[]> =>
   )
 
 test('an auditor’s procedures are listed as tasks by due date, today’s first, until their working papers are signed', async (t) => {
-  const {deps, auditor, chief, governor, engagementId, engagement} = await auditedAgency(t)
+  const {deps, auditor, chief, governor, engagementId, engagement} = await setUpAuditedAgency(t)
   const procedure = async (subject: string, dueOn: string | null, more: object = {}) => {
     const row = {id: newId(), engagementId, position: 1, subject, purpose: 'ก', what: 'ก', dueOn, version: 1}
     const {officialId} = auditor.caller.actor
@@ -56,7 +56,7 @@ test('an auditor’s procedures are listed as tasks by due date, today’s first
 })
 
 test('an engagement is a task for its lead until it is closed or cancelled', async (t) => {
-  const {auditor, chief, bring} = await auditedAgency(t)
+  const {auditor, chief, bring} = await setUpAuditedAgency(t)
   const led = (who: Staff) => listed(who, /ปฏิบัติหน้าที่หัวหน้าคณะ/)
   t.deepEqual([await led(chief), await led(auditor)], [['undated ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
   await bring({state: 'response', responseDueOn: '2027-01-20'})
@@ -66,7 +66,7 @@ test('an engagement is a task for its lead until it is closed or cancelled', asy
 })
 
 test('a review note is a task for the preparer, and once answered it is a task for the reviewer', async (t) => {
-  const {deps, auditor, chief, address: path, engagement} = await auditedAgency(t)
+  const {deps, auditor, chief, address: path, engagement} = await setUpAuditedAgency(t)
   const {accountId} = auditor.caller.actor
   const paper = await insertTestWorkingPaper(deps, await engagement(), 'A-1', {
     preparerId: accountId,
@@ -84,7 +84,7 @@ test('a review note is a task for the preparer, and once answered it is a task f
 })
 
 test('an auditee’s objection is a task for the team from the unit head’s confirmation until the auditors reply', async (t) => {
-  const {deps, unit, staff, auditor, contact, head, issued} = await auditedAgency(t)
+  const {deps, unit, staff, auditor, contact, head, issued} = await setUpAuditedAgency(t)
   const outside = await staff('auditor', 'นอกคณะ', {
     officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'}),
   })
@@ -111,7 +111,7 @@ test('an auditee’s objection is a task for the team from the unit head’s con
 })
 
 test('a reply owed to an external body is a task for all auditors; a tort case is a task for its auditor and, when overdue, for the chief auditor', async (t) => {
-  const {auditor, chief, agency} = await auditedAgency(t)
+  const {auditor, chief, agency} = await setUpAuditedAgency(t)
   const finding = await postAccepted(
     t,
     auditor,

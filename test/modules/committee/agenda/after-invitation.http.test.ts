@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {resolutionTaskInput, resolvedMeeting, treasury} from '../../../support/committee/assignments.ts'
-import {meetingWithClock} from '../../../support/committee/meeting-room.ts'
+import {resolutionTaskInput, setUpMeetingWithResolution, treasury} from '../../../support/committee/assignments.ts'
+import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
@@ -8,7 +8,7 @@ const link = 'https://meet.example/j/123?pwd=secret'
 const called = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
 
 test('a meeting can be moved online after the invitation; members see its link, which stays out of documents and history', async (t) => {
-  const {secretary, meeting, members, edit, post, read, end, versionOf} = await meetingWithClock(
+  const {secretary, meeting, members, edit, post, read, end, versionOf} = await setUpMeetingWithManualClock(
     t,
     [agendaItemInput()],
     5,
@@ -51,7 +51,7 @@ test('an invitation can be recorded after the meeting with its actual date, and 
 })
 
 test('printed minutes say that they are a draft until a meeting confirms them', async (t) => {
-  const {deps, secretary, meeting, post, end} = await meetingWithClock(t)
+  const {deps, secretary, meeting, post, end} = await setUpMeetingWithManualClock(t)
   await post(`${meeting}/opening`)
   await end()
   const printed = async () => (await secretary.get(`${meeting}/minutes/print`)).text
@@ -62,7 +62,7 @@ test('printed minutes say that they are a draft until a meeting confirms them', 
 })
 
 test('a task can be assigned on an acknowledged agenda item but not on a deferred one, and appears in the minutes and the next agenda', async (t) => {
-  const {secretary, meeting, items, committeeId, post, read, end, minutes} = await meetingWithClock(t, [
+  const {secretary, meeting, items, committeeId, post, read, end, minutes} = await setUpMeetingWithManualClock(t, [
     agendaItemInput(),
     agendaItemInput(),
   ])
@@ -80,7 +80,7 @@ test('a task can be assigned on an acknowledged agenda item but not on a deferre
 })
 
 test('a member recused from a follow-up item can read the resolution, but cannot see the task’s answer on any page', async (t) => {
-  const {deps, secretary, head, members, item, give, plan, followUps} = await resolvedMeeting(t)
+  const {deps, secretary, head, members, item, give, plan, followUps} = await setUpMeetingWithResolution(t)
   const path = await give()
   const [followUp] = await followUps(await plan())
   await postAcceptedForm(t, head, `${path}/answer`, {state: 'done', outcome: 'พบของหายสามรายการ', version: '1'})
@@ -108,7 +108,7 @@ test('a member recused from a follow-up item can read the resolution, but cannot
  * item.
  */
 async function followedLetter(t: ExecutionContext) {
-  const office = await resolvedMeeting(t, {}, 'good-governance')
+  const office = await setUpMeetingWithResolution(t, {}, 'good-governance')
   const {secretary, members, committeeId, treasuryId, plan, followUps} = office
   const chosen = {fiscalYear: '2570', name: 'ถนนสายหลัก', agency: treasury}
   const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, chosen)

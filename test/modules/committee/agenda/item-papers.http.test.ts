@@ -9,7 +9,7 @@ import {
   postAcceptedForm,
 } from '../../../support/committee/meetings.ts'
 import {person} from '../../../support/people.ts'
-import {isStoredPlain, pdfNamed, readRecordTrail} from '../../../support/services/stored-files.ts'
+import {buildNamedPdfUpload, isStoredPlain, readRecordTrail} from '../../../support/services/stored-files.ts'
 
 type Paper = {id: string; href: string; name: string; sealed: string | null; by: string}
 
@@ -17,7 +17,7 @@ const papersOf = async (client: Client, item: string): Promise<Paper[]> => (awai
 const namesOf = async (client: Client, item: string) => (await papersOf(client, item)).map(({name}) => name)
 
 async function attach(t: ExecutionContext, client: Client, item: string, ...names: string[]) {
-  const files = names.map((name) => pdfNamed(name))
+  const files = names.map((name) => buildNamedPdfUpload(name))
   t.is((await client.upload(`${item}/papers`, {}, files)).status, 303)
 }
 
@@ -49,9 +49,9 @@ test('attachments are encrypted when their item becomes secret, and the history 
   })
   const [item = '', other = ''] = items
   const member = members[2]?.client ?? secretary
-  const large = pdfNamed('สำนวนสอบสวน.pdf')
+  const large = buildNamedPdfUpload('สำนวนสอบสวน.pdf')
   large.bytes = Buffer.concat([large.bytes, Buffer.from(randomBytes(300_000).toString('hex'))])
-  await secretary.upload(`${item}/papers`, {}, [large, pdfNamed('สำนวนที่ถอน.pdf')])
+  await secretary.upload(`${item}/papers`, {}, [large, buildNamedPdfUpload('สำนวนที่ถอน.pdf')])
   await attach(t, secretary, other, 'แนวทาง.pdf')
   const [paper, wrong] = await papersOf(secretary, item)
   await member.get(paper?.href ?? '')
@@ -186,7 +186,7 @@ async function offeredOrder(t: ExecutionContext, fields: Record<string, string>)
   const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '1/4/2570'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
-  await hr.upload(`${order}/scans`, {}, pdfNamed('บัญชีย้าย.pdf', 'file'))
+  await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('บัญชีย้าย.pdf', 'file'))
   const offer = await hr.getJson(`/meetings/offers/new?subject=Order&id=${order.split('/').at(-1)}`)
   t.false(offer.json().form.fields.withFiles.checked)
   await postAcceptedForm(t, hr, '/meetings/offers', {

@@ -1,17 +1,17 @@
 import test from 'ava'
 import {
   resolutionTaskInput,
-  resolvedMeeting,
+  setUpMeetingWithResolution,
   toTaskCorrectionPath,
   treasury,
 } from '../../../support/committee/assignments.ts'
-import {meetingWithClock} from '../../../support/committee/meeting-room.ts'
+import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {readPanelModel} from '../../../support/committee/member-acts.ts'
 import {buildPdfUpload, downloadPdfPages} from '../../../support/formats/pdf.ts'
 
 test('correcting a task’s deadline updates an unedited draft letter about the task, and adds a warning to letters that cannot be updated', async (t) => {
-  const {deps, secretary, head, give} = await resolvedMeeting(t)
+  const {deps, secretary, head, give} = await setUpMeetingWithResolution(t)
   const who = 'ทุกส่วนราชการ'
   const all = `${toTaskCorrectionPath(await give({who}))}/all`
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
@@ -47,7 +47,7 @@ test('correcting a task’s deadline updates an unedited draft letter about the 
 })
 
 test('the next agenda includes corrected titles, members’ questions and, once the minutes are sent, the discussion notes', async (t) => {
-  const {secretary, members, committeeId, meeting, items, post, read, edit} = await meetingWithClock(t, [
+  const {secretary, members, committeeId, meeting, items, post, read, edit} = await setUpMeetingWithManualClock(t, [
     agendaItemInput(),
     agendaItemInput(),
   ])
@@ -87,7 +87,7 @@ test('the next agenda includes corrected titles, members’ questions and, once 
 
 test('a recused member sees only the number of the hidden item, and other readers see it marked as secret', async (t) => {
   const agenda = [agendaItemInput(), agendaItemInput({parties: 'ปิติ ยินดี', secrecy: 'secret'}), agendaItemInput()]
-  const {secretary, members, meeting, items, post, end} = await meetingWithClock(t, agenda)
+  const {secretary, members, meeting, items, post, end} = await setUpMeetingWithManualClock(t, agenda)
   const recused = members[3]!.client
   for (const path of [meeting, items[1]]) await post(`${path}/opening`)
   const {now} = (await recused.getJson(`${meeting}/now`)).json()

@@ -8,8 +8,8 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {serve} from '../../../support/app.ts'
 import {buildTestPdf, downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {signedInClient} from '../../../support/people.ts'
-import {earlyFormats, longJobs, releasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
-import {isStoredPlain, pdfNamed} from '../../../support/services/stored-files.ts'
+import {earlyFormats, longJobs, openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {buildNamedPdfUpload, isStoredPlain} from '../../../support/services/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
 async function oldFile(
@@ -17,7 +17,7 @@ async function oldFile(
   subject: string,
   subjectId: string,
   name: string,
-  bytes: Buffer = pdfNamed(name).bytes,
+  bytes: Buffer = buildNamedPdfUpload(name).bytes,
 ) {
   const id = newId()
   const at = new Date().toISOString()
@@ -41,7 +41,7 @@ async function oldFile(
 test.serial(
   'the upgrade encrypts the files of secret records and copies attachments to carried-over items',
   async (t) => {
-    const db = await releasedDatabase(t, 2)
+    const db = await openReleasedDatabase(t, 2)
     const itemIn = (state: 'ended' | 'called') =>
       db
         .selectFrom('agendaItem')
@@ -95,7 +95,7 @@ test.serial(
     t.deepEqual(await namesOf(third), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'one was attached again by hand')
     t.deepEqual(await namesOf(second), [], 'its meeting is over')
     const [copy] = await filesOfRecord(db, 'AgendaItem', secret)
-    t.deepEqual(Buffer.from(await readWholeFile(deps, copy?.id ?? '')), pdfNamed('ปกปิด วาระ.pdf').bytes)
+    t.deepEqual(Buffer.from(await readWholeFile(deps, copy?.id ?? '')), buildNamedPdfUpload('ปกปิด วาระ.pdf').bytes)
 
     const fileEvents = () =>
       db.selectFrom('event').select('id').where('type', 'like', 'files.%').orderBy('id').execute()
@@ -111,7 +111,7 @@ for (const format of earlyFormats)
   test.serial(
     `after an upgrade from database format ${format}, items and enclosures are searchable and appear in the pack`,
     async (t) => {
-      const db = await releasedDatabase(t, format)
+      const db = await openReleasedDatabase(t, format)
       const item = await db.selectFrom('agendaItem').selectAll().where('secrecy', '=', 'open').executeTakeFirstOrThrow()
       await oldFile(db, 'AgendaItem', item.id, 'เดิม.pdf', await buildTestPdf(['ข้อความในเอกสารเดิม']))
       const deps = await upgradeTestDatabase(db, ['search.index'])

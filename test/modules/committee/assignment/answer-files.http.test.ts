@@ -3,7 +3,7 @@ import {deleteFiles, filesOfRecord, readFileName} from '#services/files'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {
   resolutionTaskInput,
-  resolvedMeeting,
+  setUpMeetingWithResolution,
   toTaskCorrectionPath,
   treasury,
 } from '../../../support/committee/assignments.ts'
@@ -21,7 +21,7 @@ const pdf = (name: string, field = 'files') => ({
  * Sets up a task that the treasury has answered with a.pdf, and sends the notice for the next meeting, which is today.
  */
 async function answered(t: ExecutionContext, more = {}) {
-  const office = await resolvedMeeting(t, more)
+  const office = await setUpMeetingWithResolution(t, more)
   const {deps, secretary, head, give, plan, followUps} = office
   const path = await give()
   async function answer(name: string, version: string, fields = {}) {

@@ -2,7 +2,7 @@ import test from 'ava'
 import {
   isLinkedFromToday,
   resolutionTaskInput,
-  resolvedMeeting,
+  setUpMeetingWithResolution,
   toTaskCorrectionPath,
   treasury,
 } from '../../../support/committee/assignments.ts'
@@ -11,13 +11,13 @@ import {downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {testEmailAddress, withNotices} from '../../../support/services/notices.ts'
+import {enableTestEmailNotifications, testEmailAddress} from '../../../support/services/notices.ts'
 
 const pdf = {field: 'files', name: 'บัญชีครุภัณฑ์.pdf', bytes: sampleFileBytes.pdf}
 const done = {state: 'done', outcome: 'สำรวจครบ 40 รายการ', version: '1'}
 
 test('a unit’s task appears on the Today page of its head and contact, who can answer with files and correct the answer', async (t) => {
-  const {secretary, head, contact, staff, give, item, meeting, members, deps} = await resolvedMeeting(t)
+  const {secretary, head, contact, staff, give, item, meeting, members, deps} = await setUpMeetingWithResolution(t)
   // The minutes are sent first. Answering the task then regenerates the minutes, which must work even though the
   // answering user has no permission to read them.
   await postAcceptedForm(t, secretary, `${await postAcceptedForm(t, secretary, `${meeting}/minutes`)}/sending`)
@@ -58,7 +58,7 @@ test('a unit’s task appears on the Today page of its head and contact, who can
 })
 
 test('a task assigned to an unknown name reaches no one until the secretary assigns an owner', async (t) => {
-  const {deps, secretary, nobody, give, treasuryId} = await resolvedMeeting(t)
+  const {deps, secretary, nobody, give, treasuryId} = await setUpMeetingWithResolution(t)
   const officialId = await insertTestOfficial(deps, treasuryId, {title: 'นาย', firstName: 'ก้อง', surname: 'เกียรติไกร'})
   const official = nobody.as((await person(deps, {officialId})).cookie)
   const path = await give({who: 'หอการค้า'})
@@ -83,7 +83,7 @@ test('a task assigned to an unknown name reaches no one until the secretary assi
 })
 
 test('assigning a task to a name that two officials share asks the secretary to choose between them', async (t) => {
-  const {deps, secretary, item, treasuryId} = await resolvedMeeting(t)
+  const {deps, secretary, item, treasuryId} = await setUpMeetingWithResolution(t)
   for (const positionNumber of ['71', '72'])
     await insertTestOfficial(deps, treasuryId, {firstName: 'ก้อง', surname: 'เกียรติไกร', positionNumber})
   const refused = await secretary.postJson(`${item}/tasks`, {
@@ -97,7 +97,7 @@ test('assigning a task to a name that two officials share asks the secretary to 
 })
 
 test('a unit’s task from a secret agenda item is shown to the unit head but not the unit’s contact, and omits the resolution’s text', async (t) => {
-  const {head, contact, give} = await resolvedMeeting(t, {secrecy: 'secret', title: 'พัสดุสูญหาย'})
+  const {head, contact, give} = await setUpMeetingWithResolution(t, {secrecy: 'secret', title: 'พัสดุสูญหาย'})
   const path = await give()
   t.is((await contact.get(path)).status, 404)
   t.false(await isLinkedFromToday(contact, path))
@@ -113,7 +113,7 @@ test('a unit’s task from a secret agenda item is shown to the unit head but no
 })
 
 test('a unit head who is a party to the item cannot see its task, and other heads see the task without the resolution', async (t) => {
-  const {deps, secretary, nobody, head, give, item, treasuryId} = await resolvedMeeting(t)
+  const {deps, secretary, nobody, head, give, item, treasuryId} = await setUpMeetingWithResolution(t)
   const officialId = await insertTestOfficial(deps, treasuryId, {firstName: 'ก้อง', surname: 'เกียรติไกร'})
   const party = nobody.as((await person(deps, {officialId, roles: ['unit-head'], unitId: treasuryId})).cookie)
   const path = await give()
@@ -127,7 +127,7 @@ test('a unit head who is a party to the item cannot see its task, and other head
 })
 
 test('a resolution recorded from paper is visible to the unit that it names, unless its minutes are secret', async (t) => {
-  const {secretary, head, committeeId, members, plan, followUps} = await resolvedMeeting(t)
+  const {secretary, head, committeeId, members, plan, followUps} = await setUpMeetingWithResolution(t)
   const resolution = {'title-1': 'พัสดุสูญหาย', 'text-1': 'ให้สอบข้อเท็จจริง', 'who-1': treasury}
   const paper = {committeeId, number: '9', doneOn: '1/12/2569', signer: 'นายสมชาย ใจดี', ...resolution}
   const past = await postAcceptedForm(t, secretary, '/meetings/from-paper', paper)
@@ -150,8 +150,8 @@ test('a resolution recorded from paper is visible to the unit that it names, unl
 })
 
 test('a task’s owner is emailed on assignment and when it is overdue, and the secretary’s reminder letter says it is overdue', async (t) => {
-  const {deps, secretary, head, give} = await resolvedMeeting(t)
-  const {soon, morning} = await withNotices(t, deps)
+  const {deps, secretary, head, give} = await setUpMeetingWithResolution(t)
+  const {soon, morning} = await enableTestEmailNotifications(t, deps)
   const mailTo = (mails: unknown[]) =>
     mails.map((it) => JSON.stringify(it)).filter((it) => it.includes(testEmailAddress(head.accountId)))
   const path = await give()
@@ -165,7 +165,7 @@ test('a task’s owner is emailed on assignment and when it is overdue, and the 
 })
 
 test('an oversight letter reaches its addressee and the next agenda, and a wrong answer can be withdrawn', async (t) => {
-  const office = await resolvedMeeting(t, {}, 'good-governance')
+  const office = await setUpMeetingWithResolution(t, {}, 'good-governance')
   const {secretary, head, contact, staff, committeeId, treasuryId, unitId, plan, followUps} = office
   const governor = await staff('governor', 'นายเมือง ปกครอง', unitId)
   const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, {
@@ -222,7 +222,7 @@ test('an oversight letter reaches its addressee and the next agenda, and a wrong
 })
 
 test('the auditors’ list of late entries hides a secret meeting’s details, even after the meeting’s record is withdrawn', async (t) => {
-  const {deps, nobody, secretary, committeeId, treasuryId} = await resolvedMeeting(t)
+  const {deps, nobody, secretary, committeeId, treasuryId} = await setUpMeetingWithResolution(t)
   const auditor = nobody.as((await person(deps, {roles: ['auditor'], unitId: treasuryId})).cookie)
   for (const [signer, secret] of [
     ['นายเปิด เผยได้', ''],

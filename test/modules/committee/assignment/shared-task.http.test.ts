@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {
   resolutionTaskInput,
-  resolvedMeeting,
+  setUpMeetingWithResolution,
   toTaskCorrectionPath,
   treasury,
 } from '../../../support/committee/assignments.ts'
@@ -13,7 +13,7 @@ const correction = {...resolutionTaskInput, who, reason: 'พิมพ์ผิ�
 
 /** Assigns one task to all agencies, and has the treasury report it as done. */
 async function forAll(t: ExecutionContext) {
-  const office = await resolvedMeeting(t)
+  const office = await setUpMeetingWithResolution(t)
   const {deps, secretary, meeting, head, give, treasuryId} = office
   await give({who})
   const minutes = await postAcceptedForm(t, secretary, `${meeting}/minutes`)
@@ -74,7 +74,7 @@ test('minutes list the owners instead of “all agencies” once one agency is r
 })
 
 test('task owners can be ticked or entered by name, and no owner gets a task twice', async (t) => {
-  const {deps, secretary, item, give, treasuryId} = await resolvedMeeting(t)
+  const {deps, secretary, item, give, treasuryId} = await setUpMeetingWithResolution(t)
   const refused = async (fields: object) =>
     Object.keys(
       (await secretary.postJson(`${item}/tasks`, {...resolutionTaskInput, ...fields})).json().error.fields,
@@ -94,7 +94,7 @@ test('task owners can be ticked or entered by name, and no owner gets a task twi
 })
 
 test('an import and a resolution recorded from paper can each assign a task to all districts', async (t) => {
-  const {secretary, committeeId} = await resolvedMeeting(t)
+  const {secretary, committeeId} = await setUpMeetingWithResolution(t)
   const table = ['ครั้งที่ประชุม,วันที่ประชุม,เรื่อง,มติ,ผู้รับผิดชอบ', '3,1/12/2569,ภัยแล้ง,สำรวจแหล่งน้ำ,ทุกอำเภอ']
   const preview = () => uploadAndPreview(secretary, `/committees/${committeeId}/resolutions/import`, table)
   await (await preview()).confirm()

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
-import {isLinkedFromToday, resolvedMeeting} from '../../../support/committee/assignments.ts'
+import {isLinkedFromToday, setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
 import {insertTestMember} from '../../../support/committee/committees.ts'
 import {clientForAccountId, person} from '../../../support/people.ts'
 import {runJobsOrFail} from '../../../support/performance/appraisals.ts'
-import {responsibilityHolder, setUpDepartures} from '../../../support/personnel/departures.ts'
+import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/personnel/departures.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 async function officeWithLeaver(t: ExecutionContext, item: Record<string, string> = {}) {
-  const office = await resolvedMeeting(t, item)
+  const office = await setUpMeetingWithResolution(t, item)
   const {deps, treasuryId, unitId, committeeId, secretary} = office
   const officialId = await insertTestOfficial(deps, treasuryId, {firstName: 'เกษม'})
   const {accountId} = await person(deps, {officialId})
@@ -18,7 +18,7 @@ async function officeWithLeaver(t: ExecutionContext, item: Record<string, string
     ...(await setUpDepartures(t, office, office.nobody)),
     path,
     from: {officialId, accountId, name: 'นายเกษม ใจดี'},
-    to: responsibilityHolder(await insertTestOfficial(deps, treasuryId, {firstName: 'สืบ'}), 'นายสืบ ใจดี'),
+    to: buildTestResponsibilityHolder(await insertTestOfficial(deps, treasuryId, {firstName: 'สืบ'}), 'นายสืบ ใจดี'),
     keeper: (await person(deps, {roles: ['committee-secretary'], unitId})).accountId,
     seat: (capacity: string) =>
       insertTestMember(deps, committeeId, {capacity, officialId, name: 'นายเกษม ใจดี', toDay: null}),

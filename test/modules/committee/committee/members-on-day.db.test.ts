@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {createMandateByOrder} from '#services/mandates'
-import type {OrderedMandate} from '#services/mandates/mandate-by-order.ts'
+import type {MandateFromOrderInput} from '#services/mandates/mandate-by-order.ts'
 import {testDeps} from '../../../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../../../support/committee/committees.ts'
 import {consoleCaller} from '../../../support/console.ts'
@@ -19,7 +19,7 @@ async function house(t: ExecutionContext) {
   const {id} = await insertExampleUnits(deps)
   const committee = await insertTestCommittee(deps, id('สำนักงานจังหวัดมุกดาหาร'))
   const on = async (day: string) => listCommitteeMembersOn(deps.db, [committee], day)
-  const acts = async (accountId: string, more: Partial<OrderedMandate>) =>
+  const acts = async (accountId: string, more: Partial<MandateFromOrderInput>) =>
     transact(deps, await consoleCaller(deps), (tx) =>
       createMandateByOrder(tx, {
         id: newId(),

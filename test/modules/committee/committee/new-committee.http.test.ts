@@ -1,10 +1,10 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {newOffice} from '../../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../../support/new-office.ts'
 
 test('an office without a committee is prompted to add one, and composition rules stay undecided until a member is entered', async (t) => {
-  const {deps, as, addUnits} = await newOffice(t)
+  const {deps, as, addUnits} = await setUpEmptyInstallation(t)
   const unitId = (await addUnits()).units.find(({kind}) => kind === 'province')?.id ?? ''
   const secretary = await as('committee-secretary', unitId)
   t.is((await secretary.getJson('/meetings')).json().empty.action.href, '/committees/new')

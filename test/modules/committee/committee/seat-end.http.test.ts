@@ -1,16 +1,16 @@
 import test from 'ava'
 import {loadPresentOrExcusedMembers} from '#modules/committee/meeting/meeting-facts.store.ts'
 import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {comingMeeting, isTextOnToday, readPanelModel} from '../../../support/committee/member-acts.ts'
+import {isTextOnTodayPage, readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
 import {createCalendarLink, fetchCalendarFeed} from '../../../support/services/calendars.ts'
-import {setConfirmedEmail, withMail} from '../../../support/services/smtp.ts'
+import {setConfirmedEmail, startTestMailServer} from '../../../support/services/smtp.ts'
 
 const toRelease = 'ยกเลิกการเชิญผู้ที่พ้นจากตำแหน่ง'
 const toInvite = 'ส่งหนังสือเชิญอีกครั้ง'
 const reason = 'ลาออก'
 
 test('a member whose seat ends before the meeting is not counted, and their calendar shows the meeting as cancelled', async (t) => {
-  const {deps, secretary, chair, mali, piti, meeting, committeeId} = await comingMeeting(t)
+  const {deps, secretary, chair, mali, piti, meeting, committeeId} = await setUpUpcomingMeeting(t)
   const reply = ({id}: {id: string}) => `${meeting}/members/${id}/reply`
   for (const member of [chair, mali]) await postAcceptedForm(t, member.client, reply(member), {answer: 'attends'})
   await postAcceptedForm(t, piti.client, reply(piti), {answer: 'cannot', reason: 'ป่วย'})
@@ -32,8 +32,8 @@ test('a member whose seat ends before the meeting is not counted, and their cale
 })
 
 test('a member whose seat ends is emailed a cancellation, and a new invitation if the seat is restored', async (t) => {
-  const {deps, secretary, chair, mali, meeting, committeeId} = await comingMeeting(t)
-  const smtp = await withMail(t, deps)
+  const {deps, secretary, chair, mali, meeting, committeeId} = await setUpUpcomingMeeting(t)
+  const smtp = await startTestMailServer(t, deps)
   await setConfirmedEmail(deps, mali.accountId, 'mali@example.go.th')
   await setConfirmedEmail(deps, chair.accountId, 'chair@example.go.th')
   const dispatch = `/dispatch/Meeting/${meeting.slice(-26)}`
@@ -44,15 +44,15 @@ test('a member whose seat ends is emailed a cancellation, and a new invitation i
   }
   t.regex(await mail('invitation'), /METHOD:REQUEST[\s\S]*SEQUENCE:2/)
   t.is((await secretary.get(`${dispatch}/release`)).status, 404)
-  t.false(await isTextOnToday(secretary, toRelease))
+  t.false(await isTextOnTodayPage(secretary, toRelease))
 
   const seat = `/committees/${committeeId}/members/${mali.id}`
   await postAcceptedForm(t, secretary, `${seat}/end`, {lastDay: '10/1/2570', reason, version: '1'})
-  t.true(await isTextOnToday(secretary, toRelease))
+  t.true(await isTextOnTodayPage(secretary, toRelease))
   t.is((await secretary.post(`${dispatch}/release`, {accounts: chair.accountId})).status, 422)
   t.is((await chair.client.get(`${dispatch}/release`)).status, 404)
   t.regex(await mail('release'), new RegExp(`METHOD:CANCEL[^]*UID:meeting-${meeting.slice(-26)}[^]*SEQUENCE:3`))
-  t.false(await isTextOnToday(secretary, toRelease))
+  t.false(await isTextOnTodayPage(secretary, toRelease))
 
   const {version} = await deps.db
     .selectFrom('committeeMember')
@@ -60,9 +60,9 @@ test('a member whose seat ends is emailed a cancellation, and a new invitation i
     .where('id', '=', mali.id)
     .executeTakeFirstOrThrow()
   await postAcceptedForm(t, secretary, `${seat}/resumption`, {reason: 'บันทึกผิดคน', version: String(version)})
-  t.true(await isTextOnToday(secretary, toInvite))
+  t.true(await isTextOnTodayPage(secretary, toInvite))
   t.regex(await mail('invitation'), /METHOD:REQUEST[\s\S]*SEQUENCE:4/)
-  t.false(await isTextOnToday(secretary, toInvite))
+  t.false(await isTextOnTodayPage(secretary, toInvite))
 })
 
 test('a postponement clears the attendance, and no arrival can be recorded before the new date', async (t) => {

@@ -2,14 +2,14 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {committeeRequirementsOn} from '#modules/committee/committee/committee-kind.ts'
 import {
+  calculateTermEndDate,
+  calculateTermYears,
   countConsecutiveTerms,
   findLastEndedTerm,
   listSeatVacancies,
   listSeatWarnings,
   loadTermRules,
   type SeatTerm,
-  termEnd,
-  termYears,
 } from '#modules/committee/committee/seat-status.ts'
 import {testDeps} from '../../../support/app.ts'
 import {quick} from '../../../support/marks.ts'
@@ -26,10 +26,10 @@ function seat(more: Partial<SeatTerm> = {}): SeatTerm {
 const kind = committeeRequirementsOn('ocsc-subcommittee', '2027-01-15')
 
 quick(test)('a three-year term ends the day before the third anniversary of its start date', (t) => {
-  t.is(termEnd('2024-05-01', 3), '2027-04-30')
-  t.is(termYears(seat()), 3)
-  t.is(termYears(seat({toDay: '2027-05-01'})), 3, 'the first day need not be counted')
-  t.true(termYears(seat({toDay: '2027-05-02'})) > 3)
+  t.is(calculateTermEndDate('2024-05-01', 3), '2027-04-30')
+  t.is(calculateTermYears(seat()), 3)
+  t.is(calculateTermYears(seat({toDay: '2027-05-01'})), 3, 'the first day need not be counted')
+  t.true(calculateTermYears(seat({toDay: '2027-05-02'})) > 3)
 })
 
 quick(test)('a seat left before its term ends is vacant until it is filled or the term ends', (t) => {

@@ -1,11 +1,15 @@
 import test from 'ava'
-import {resolutionTaskInput, resolvedMeeting, toTaskCorrectionPath} from '../../../support/committee/assignments.ts'
+import {
+  resolutionTaskInput,
+  setUpMeetingWithResolution,
+  toTaskCorrectionPath,
+} from '../../../support/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
 
 test('an open task appears in part 3 of the next agenda, where answers update the item without losing the secretary’s text', async (t) => {
-  const {secretary, head, members, give, plan, followUps} = await resolvedMeeting(t)
+  const {secretary, head, members, give, plan, followUps} = await setUpMeetingWithResolution(t)
   const path = await give()
   const next = await plan()
   t.deepEqual(await followUps(await plan('15/3/2570')), [])
@@ -29,7 +33,7 @@ test('an open task appears in part 3 of the next agenda, where answers update th
 })
 
 test('a follow-up agenda item is added and removed automatically with its tasks, but is not added again after the secretary withdraws it', async (t) => {
-  const {secretary, give, plan, followUps} = await resolvedMeeting(t)
+  const {secretary, give, plan, followUps} = await setUpMeetingWithResolution(t)
   const next = await plan()
   const states = async () => (await followUps(next)).map(({state}) => state)
   await postAcceptedForm(t, secretary, toTaskCorrectionPath(await give()), {
@@ -52,7 +56,7 @@ test('a follow-up agenda item is added and removed automatically with its tasks,
 })
 
 test('a follow-up item that is still undiscussed when the meeting ends appears exactly once on the next agenda', async (t) => {
-  const {secretary, members, give, plan, followUps} = await resolvedMeeting(t)
+  const {secretary, members, give, plan, followUps} = await setUpMeetingWithResolution(t)
   await give()
   const today = await plan('15/1/2570')
   await postAcceptedForm(t, secretary, `${today}/notice`, notice)
@@ -68,7 +72,7 @@ test('a follow-up item that is still undiscussed when the meeting ends appears e
 })
 
 test('an agenda item that follows up a secret item inherits its secrecy level and its recused members', async (t) => {
-  const office = await resolvedMeeting(t, {secrecy: 'very-secret', parties: 'นายปิติ ยินดี'})
+  const office = await setUpMeetingWithResolution(t, {secrecy: 'very-secret', parties: 'นายปิติ ยินดี'})
   const {deps, secretary, members, give, plan, followUps} = office
   const path = await give()
   const next = await plan()
@@ -92,7 +96,7 @@ test('an agenda item that follows up a secret item inherits its secrecy level an
 })
 
 test('details of a confidential case are neither copied to a follow-up agenda item nor shown to the task’s assignee', async (t) => {
-  const {deps, head, committeeId, give, plan, followUps} = await resolvedMeeting(t)
+  const {deps, head, committeeId, give, plan, followUps} = await setUpMeetingWithResolution(t)
   await deps.db.updateTable('agendaItem').set({sourceSubject: 'DocketStep', sourceId: committeeId}).execute()
   t.is((await head.get(await give())).status, 404)
   const [item] = await followUps(await plan())

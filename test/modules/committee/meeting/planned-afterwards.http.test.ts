@@ -1,11 +1,15 @@
 import test from 'ava'
 import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {meetingTypedLater, proceedingsFormActions, proceedingsRowInput} from '../../../support/committee/proceedings.ts'
+import {
+  createProceedingsFormActions,
+  proceedingsRowInput,
+  setUpUnrecordedPastMeeting,
+} from '../../../support/committee/proceedings.ts'
 
 const place = {startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
 
 test('a meeting that was held without Mukda can be entered afterwards, and draft minutes can be generated for it', async (t) => {
-  const office = await meetingTypedLater(t, [agendaItemInput()])
+  const office = await setUpUnrecordedPastMeeting(t, [agendaItemInput()])
   const {secretary, committeeId, members} = office
   await office.record(office.plain)
   const planned = {...place, committeeId, heldOn: '18/1/2570'}
@@ -18,14 +22,14 @@ test('a meeting that was held without Mukda can be entered afterwards, and draft
     .select('id')
     .where('meetingId', '=', meeting.slice(-26))
     .execute()
-  const {record, plain} = proceedingsFormActions(t, {...office, meeting, members, items: [item]})
+  const {record, plain} = createProceedingsFormActions(t, {...office, meeting, members, items: [item]})
   await record(Object.assign({}, ...agenda.map(({id}) => proceedingsRowInput(id, {outcome: 'skipped'})), plain))
   const minutes = JSON.stringify((await office.read(`${meeting}/minutes`)).document)
   t.regex(minutes, /18 มกราคม.*เรื่องที่จดไว้ในสมุด/)
 })
 
 test('a past meeting that is entered late does not receive agenda items that were deferred at a more recent meeting', async (t) => {
-  const office = await meetingTypedLater(t, [agendaItemInput({title: 'เรื่องที่เลื่อนไป'})])
+  const office = await setUpUnrecordedPastMeeting(t, [agendaItemInput({title: 'เรื่องที่เลื่อนไป'})])
   const {secretary, committeeId, items} = office
   await office.record({...office.plain, ...proceedingsRowInput(items[0], {outcome: 'deferred'})})
   const earlier = await postAcceptedForm(t, secretary, '/meetings', {...place, committeeId, heldOn: '8/1/2570'})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {meetingWithClock, motionText} from '../../../support/committee/meeting-room.ts'
+import {motionText, setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 
@@ -9,7 +9,8 @@ const assent = {way: 'assent', text: 'เห็นชอบ'}
 const plan = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
 
 test('a defeated motion and the decision taken instead are separate texts, which the secretary previews as they will print', async (t) => {
-  const {deps, secretary, meeting, items, post, read, end, edit, versionOf, committeeId} = await meetingWithClock(t)
+  const {deps, secretary, meeting, items, post, read, end, edit, versionOf, committeeId} =
+    await setUpMeetingWithManualClock(t)
   const [item = ''] = items
   const vote = `${item}/resolution`
   for (const path of [meeting, item]) await post(`${path}/opening`)
@@ -60,7 +61,7 @@ test('only what the meeting resolved is minuted as a resolution, and a lost quor
     agendaItemInput(),
     agendaItemInput({part: '1'}),
   ]
-  const {secretary, meeting, items, post, member, end} = await meetingWithClock(t, agenda, 3)
+  const {secretary, meeting, items, post, member, end} = await setUpMeetingWithManualClock(t, agenda, 3)
   await post(`${items[3]}/withdrawal`, {reason: 'ซ้ำ', version: '1'})
   for (const path of [meeting, items[0]]) await post(`${path}/opening`)
   await post(`${items[0]}/closing`, {as: 'deferred'})
@@ -79,7 +80,7 @@ test('only what the meeting resolved is minuted as a resolution, and a lost quor
 })
 
 test('minutes include proposals, who presided, the order of items, departures, guests and positions, and reflect corrections', async (t) => {
-  const office = await meetingWithClock(t, [agendaItemInput({proposal: motionText}), agendaItemInput()])
+  const office = await setUpMeetingWithManualClock(t, [agendaItemInput({proposal: motionText}), agendaItemInput()])
   const {deps, secretary, meeting, members, items, at, post, member, end, edit, minutes, versionOf} = office
   const came = members.map(({id}) => id)
   await deps.db.updateTable('committeeMember').set({post: 'ปลัดจังหวัด'}).where('capacity', '=', 'chair').execute()
@@ -121,7 +122,7 @@ test('minutes include proposals, who presided, the order of items, departures, g
 })
 
 test('a meeting recorded on a later date does not print the data entry times as its own times', async (t) => {
-  const {deps, meeting, members, post, end, edit, minutes} = await meetingWithClock(t)
+  const {deps, meeting, members, post, end, edit, minutes} = await setUpMeetingWithManualClock(t)
   deps.clock.today = () => '2027-01-18'
   await post(`${meeting}/opening`)
   t.is((await end()).begins, 'เริ่มประชุมเวลา (ไม่ได้บันทึก)')
@@ -130,7 +131,7 @@ test('a meeting recorded on a later date does not print the data entry times as 
 })
 
 test('minutes that were sent with an earlier release’s wording are not reworded when a letter about a resolution is written', async (t) => {
-  const {deps, secretary, meeting, items, post, end, minutes} = await meetingWithClock(t)
+  const {deps, secretary, meeting, items, post, end, minutes} = await setUpMeetingWithManualClock(t)
   for (const path of [meeting, items[0]]) await post(`${path}/opening`)
   await post(`${items[0]}/resolution`, assent)
   const {course: _, ...older} = await end()
@@ -159,7 +160,8 @@ test('a meeting is numbered within the year of its date', async (t) => {
 })
 
 test('a corrected meeting number appears in the invitation, the minutes and the next agenda, and cannot be changed after the minutes are confirmed', async (t) => {
-  const {deps, secretary, meeting, committeeId, post, read, edit, end, minutes, versionOf} = await meetingWithClock(t)
+  const {deps, secretary, meeting, committeeId, post, read, edit, end, minutes, versionOf} =
+    await setUpMeetingWithManualClock(t)
   const path = `${meeting}/number`
   await edit(path, {number: '3'})
   t.regex((await read(`${meeting}/invitation`)).title, /3\/2570/)
@@ -177,7 +179,7 @@ test('a corrected meeting number appears in the invitation, the minutes and the 
 })
 
 test('the items of a cancelled meeting keep their agenda parts in the next meeting, and are counted once', async (t) => {
-  const {meeting, committeeId, post, read, edit} = await meetingWithClock(
+  const {meeting, committeeId, post, read, edit} = await setUpMeetingWithManualClock(
     t,
     ['1', '4', '5'].map((part) => agendaItemInput({part})),
     0,
@@ -194,7 +196,7 @@ test('the items of a cancelled meeting keep their agenda parts in the next meeti
 })
 
 test('an invitation to a reconvened meeting states the reduced quorum only if that quorum will apply', async (t) => {
-  const {meeting, committeeId, post, read, edit} = await meetingWithClock(t, [], 1)
+  const {meeting, committeeId, post, read, edit} = await setUpMeetingWithManualClock(t, [], 1)
   await post(`${meeting}/failure`)
   for (const [heldOn, recallStated, sentences] of [
     ['25/1/2570', 'yes', 1],

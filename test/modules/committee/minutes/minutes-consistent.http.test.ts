@@ -1,9 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {resolutionRuleSubject} from '#modules/committee/resolution/resolution.rule-subject.ts'
-import {confirmWithCorrections, meetingWithClock, motionText} from '../../../support/committee/meeting-room.ts'
+import {
+  approveMinutesWithCorrections,
+  motionText,
+  setUpMeetingWithManualClock,
+} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput} from '../../../support/committee/meetings.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {withMail} from '../../../support/services/smtp.ts'
+import {startTestMailServer} from '../../../support/services/smtp.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
 const lost = {way: 'show', for: '2', against: '4', text: motionText}
@@ -12,8 +16,8 @@ const letter = {addressee: 'นายดำ', text: 'เพื่อทราบ
 const hours = {opened: '09:00', ended: '10:00'}
 
 /** Sets up a meeting in progress, with its first agenda item under discussion. */
-async function sitting(t: ExecutionContext, agenda?: Parameters<typeof meetingWithClock>[1], there = 6) {
-  const office = await meetingWithClock(t, agenda, there)
+async function sitting(t: ExecutionContext, agenda?: Parameters<typeof setUpMeetingWithManualClock>[1], there = 6) {
+  const office = await setUpMeetingWithManualClock(t, agenda, there)
   const {deps, secretary, meeting, members, committeeId, post} = office
   const [item = ''] = office.items
   const ids = members.map(({id}) => id)
@@ -99,7 +103,7 @@ for (const fate of ['lost', 'deferred', 'never opened'])
       [...agenda[1].items, ...agenda[2].items].map(({title}) => title.slice(-6)),
       ['1/2570', '2/2570'],
     )
-    await confirmWithCorrections(t, secretary, third)
+    await approveMinutesWithCorrections(t, secretary, third)
     const version = String((await read(path)).form.version)
     t.is((await secretary.post(path, {meetingId: second.split('/').at(-1) ?? '', version})).status, 422)
     await edit(path, {meetingId: third.split('/').at(-1)})
@@ -107,7 +111,7 @@ for (const fate of ['lost', 'deferred', 'never opened'])
 
 test('an outdated letter is flagged on its item, its email form and the Today page, until it is reissued', async (t) => {
   const {deps, meeting, item, post, edit, end, html, idOf} = await sitting(t)
-  await withMail(t, deps)
+  await startTestMailServer(t, deps)
   await post(`${item}/resolution`, {...lost, for: '4', against: '2'})
   await end()
   const id = await idOf('resolution')
@@ -168,7 +172,7 @@ test('ending a meeting closes an open announcement item, and the minutes name th
 })
 
 test('an agenda item from a cancelled meeting is labelled as carried over, not as a follow-up to an earlier discussion', async (t) => {
-  const {meeting, committeeId, post, read, edit} = await meetingWithClock(t, undefined, 0)
+  const {meeting, committeeId, post, read, edit} = await setUpMeetingWithManualClock(t, undefined, 0)
   await edit(`${meeting}/cancellation`, {})
   const {agenda} = await read(await post('/meetings', {committeeId, ...plan}))
   t.regex((await read(agenda[3].items[0].href)).from.label, /^ยกมาจาก.*ไม่ได้ประชุม/)

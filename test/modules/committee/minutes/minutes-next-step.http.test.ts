@@ -1,5 +1,5 @@
 import test from 'ava'
-import {confirmWithCorrections} from '../../../support/committee/meeting-room.ts'
+import {approveMinutesWithCorrections} from '../../../support/committee/meeting-room.ts'
 import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
 
 test('after minutes are sent to the members, their page explains what to do next until a later meeting can confirm them', async (t) => {
@@ -21,6 +21,6 @@ test('after minutes are sent to the members, their page explains what to do next
   await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
   for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
   await postAcceptedForm(t, secretary, `${next}/opening`)
-  await confirmWithCorrections(t, secretary, next)
+  await approveMinutesWithCorrections(t, secretary, next)
   t.deepEqual(await step(), {confirm: `${minutes}/confirmation`, leads: []})
 })

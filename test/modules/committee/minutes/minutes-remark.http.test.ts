@@ -1,6 +1,6 @@
 import test from 'ava'
 import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {withoutReplay} from '../../../support/replay.ts'
+import {disablePermissionReplay} from '../../../support/replay.ts'
 
 test('a comment on minutes stays on the secretary’s Today page until it is answered', async (t) => {
   const {secretary, members, meeting} = await meetingCalledForToday(t, {items: []})
@@ -25,7 +25,7 @@ test('a comment on minutes stays on the secretary’s Today page until it is ans
 
 test('a secretary who is a party to an item gets no task for a comment on it and cannot answer the comment', async (t) => {
   const {deps, secretary, members, meeting} = await meetingCalledForToday(t, {items: []})
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const [chair] = members
   if (!chair) return t.fail()
   const minutes = `${meeting}/minutes`

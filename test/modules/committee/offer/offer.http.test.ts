@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {auditedAgency} from '../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
@@ -26,7 +26,7 @@ const panelIn = (page: {panels: {view: string; model: never}[]}) =>
 
 /** An overdue finding and a committee of the province, whose secretary has no access to audits. */
 async function overdue(t: ExecutionContext) {
-  const office = await auditedAgency(t, {today: '2027-04-15'})
+  const office = await setUpAuditedAgency(t, {today: '2027-04-15'})
   const finding = await office.issued()
   const committeeId = await insertTestCommittee(office.deps, office.id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
   const secretary = await office.staff('committee-secretary', 'เลขานุการ')

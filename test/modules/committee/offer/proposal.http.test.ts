@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {comingMeeting, isTextOnToday} from '../../../support/committee/member-acts.ts'
+import {isTextOnTodayPage, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {person} from '../../../support/people.ts'
 
@@ -11,7 +11,7 @@ const idea = {title: 'แผนสืบทอดตำแหน่ง', proposa
 const listed = async (client: Client, path: string) => (await client.getJson(path)).json().proposals
 
 test('a member who proposes an item is notified that it was added to the agenda, or why it was rejected', async (t) => {
-  const {deps, unitId, secretary, mali, piti, meeting, committeeId} = await comingMeeting(t)
+  const {deps, unitId, secretary, mali, piti, meeting, committeeId} = await setUpUpcomingMeeting(t)
   const path = `/committees/${committeeId}/proposals`
   await postAcceptedForm(t, mali.client, path, {...idea, parties: piti.name})
   await postAcceptedForm(t, mali.client, path, {title: 'ดูงานต่างประเทศ'})
@@ -22,7 +22,7 @@ test('a member who proposes an item is notified that it was added to the agenda,
   t.like(first, {...idea, by: mali.name})
   t.is((await piti.client.post(`${path}/${first.id}/withdrawal`, {})).status, 404)
   t.is((await mali.client.post(`${path}/${first.id}/acknowledgement`, {})).status, 404)
-  t.false(await isTextOnToday(mali.client, news))
+  t.false(await isTextOnTodayPage(mali.client, news))
 
   const item = await postAcceptedForm(t, secretary, first.place, {
     meetingId: meeting.slice(-26),
@@ -36,16 +36,16 @@ test('a member who proposes an item is notified that it was added to the agenda,
   t.is((await mali.client.post(`${path}/${first.id}/withdrawal`, {})).status, 409)
   t.is((await piti.client.post(`${path}/${first.id}/acknowledgement`, {})).status, 404)
   for (const {id} of [first, second]) {
-    t.true(await isTextOnToday(mali.client, news))
+    t.true(await isTextOnTodayPage(mali.client, news))
     await postAcceptedForm(t, mali.client, `${path}/${id}/acknowledgement`)
   }
-  t.false(await isTextOnToday(mali.client, news))
+  t.false(await isTextOnTodayPage(mali.client, news))
   await postAcceptedForm(t, mali.client, `${item}/declaration`, {ground: 'kin'})
   t.like((await listed(mali.client, path))[1], {state: 'placed', item: null})
 })
 
 test('the secretary can enter and withdraw an agenda proposal received on paper, but cannot see a proposal that concerns the secretary', async (t) => {
-  const {secretary, mali, committeeId} = await comingMeeting(t)
+  const {secretary, mali, committeeId} = await setUpUpcomingMeeting(t)
   const path = `/committees/${committeeId}/proposals`
   const wrong = await secretary.post(path, {proposal: idea.proposal, proposedOn: '16/1/2570'})
   t.deepEqual([wrong.status, wrong.text.match(/class="field-error/g)?.length], [422, 3])

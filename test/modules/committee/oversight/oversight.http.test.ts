@@ -6,7 +6,7 @@ import {committeeWithMembers, extractErrorText, postAcceptedForm} from '../../..
 import {htmlProblems} from '../../../support/html.ts'
 import {person} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {addedSentence, rewordFrom} from '../../../support/services/form-wording.ts'
+import {addedSentence, addSentenceViaWordingEditor} from '../../../support/services/form-wording.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
 const road = {
@@ -255,7 +255,7 @@ test('a draft oversight letter can be reworded and printed, and is treated as se
   })
   t.deepEqual(await progress(), {duty: 'due', isTask: true, isReported: false, isAssigned: false, answerForm: 404})
   t.deepEqual(await htmlProblems((await secretary.get(project)).text), [])
-  const editor = await rewordFrom(t, edit, secretary, members[2]?.client ?? secretary)
+  const editor = await addSentenceViaWordingEditor(t, edit, secretary, members[2]?.client ?? secretary)
   t.regex(
     await printedText(secretary, print),
     /\(ร่าง\).*เรียน ผู้ว่าราชการ.*12 มกราคม.*พบการละเลย.*15 กุมภาพันธ์.*นายสมชาย ใจดี/s,

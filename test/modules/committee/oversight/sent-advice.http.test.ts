@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {originalPath} from '#services/documents'
-import {resolvedMeeting} from '../../../support/committee/assignments.ts'
+import {setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -11,7 +11,7 @@ const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 
 /** Drafts a recommendation letter that the treasury must answer, although the project belongs to another agency. */
 async function draftedAdvice(t: ExecutionContext) {
-  const office = await resolvedMeeting(t, {}, 'good-governance')
+  const office = await setUpMeetingWithResolution(t, {}, 'good-governance')
   const {secretary, head} = office
   const nextMeeting = await office.plan()
   const plan = `/committees/${office.committeeId}/oversight`

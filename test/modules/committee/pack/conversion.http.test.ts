@@ -6,10 +6,14 @@ import {runHealthChecks} from '#services/health'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
 import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {attachItemEnclosures, meetingWithPack} from '../../../support/committee/packs.ts'
+import {attachItemEnclosures, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
 import {isWindows, tempFolder} from '../../../support/folder.ts'
-import {textWithBackground} from '../../../support/formats/linked-files.ts'
-import {buildOneColumnWorkbook, dateCellWithFormat, wordWithTrackedChange} from '../../../support/formats/office.ts'
+import {buildOdtWithLinkedBackground} from '../../../support/formats/linked-files.ts'
+import {
+  buildOneColumnWorkbook,
+  buildWordFileWithTrackedChange,
+  dateCellWithFormat,
+} from '../../../support/formats/office.ts'
 import {buildTestPdf, downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {inLibreOffice} from '../../../support/formats/word.ts'
 
@@ -36,7 +40,7 @@ async function retry(deps: Deps, isUpgrade = false) {
 withShell(
   'conversion is retried while the required LibreOffice component is missing, and members are notified once it succeeds',
   async (t) => {
-    const {deps, secretary, member, meeting, last, pack} = await meetingWithPack(t)
+    const {deps, secretary, member, meeting, last, pack} = await setUpMeetingWithEnclosures(t)
     const health = async () => (await runHealthChecks(deps)).find(({name}) => name === 'libreoffice')
     const asWriter = "echo '/Creator<FEFF005700720069007400650072> %%EOF' >> Calc.pdf"
     deps.config.libreOffice = await printing(t, 'nonsense', asWriter)
@@ -58,7 +62,7 @@ withShell(
 )
 
 withShell('an interrupted conversion is attempted three times', async (t) => {
-  const {deps, secretary, member, last, pack} = await meetingWithPack(t)
+  const {deps, secretary, member, last, pack} = await setUpMeetingWithEnclosures(t)
   deps.config.libreOffice = await printing(t, 'half', 'kill $$')
   await attachItemEnclosures(t, secretary, last, table)
   await retry(deps)
@@ -68,9 +72,9 @@ withShell('an interrupted conversion is attempted three times', async (t) => {
 })
 
 test('a file with a linked picture is attached unconverted, and the secretary is told what to do', async (t) => {
-  const {deps, secretary, member, last, pack} = await meetingWithPack(t)
+  const {deps, secretary, member, last, pack} = await setUpMeetingWithEnclosures(t)
   deps.config.libreOffice = 'no-such-libreoffice'
-  const file = {field: 'files', name: 'ตรา.odt', bytes: await textWithBackground('../emblem.png')}
+  const file = {field: 'files', name: 'ตรา.odt', bytes: await buildOdtWithLinkedBackground('../emblem.png')}
   const sent = await secretary.upload(`${last}/papers`, {}, file)
   const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(last)
   t.regex(page.text, /“ตรา\.odt” ไว้ในเล่ม เนื่องจากเชื่อมโยงกับรูปภาพ.*โปรดฝังรูปภาพ/)
@@ -79,7 +83,7 @@ test('a file with a linked picture is attached unconverted, and the secretary is
 })
 
 withShell('files converted by an earlier release are converted again, unless the meeting is over', async (t) => {
-  const {deps, secretary, member, meeting, secret, pack} = await meetingWithPack(t)
+  const {deps, secretary, member, meeting, secret, pack} = await setUpMeetingWithEnclosures(t)
   deps.config.libreOffice = await printing(t, 'nonsense')
   await attachItemEnclosures(t, secretary, secret, table)
   deps.config.libreOffice = await printing(t, 'ยอดรวม')
@@ -97,7 +101,7 @@ inLibreOffice(test)(
   'the upload and invitation pages name the files that cannot be displayed, and link to converted pages',
   async (t) => {
     t.timeout(240_000)
-    const {deps, secretary, committeeId} = await meetingWithPack(t)
+    const {deps, secretary, committeeId} = await setUpMeetingWithEnclosures(t)
     deps.config.libreOffice = 'soffice'
     const meeting = await postAcceptedForm(t, secretary, '/meetings', {
       committeeId,
@@ -110,7 +114,7 @@ inLibreOffice(test)(
     const sent = await secretary.upload(
       `${item}/papers`,
       {},
-      {...table, name: 'ร่าง.docx', bytes: await wordWithTrackedChange()},
+      {...table, name: 'ร่าง.docx', bytes: await buildWordFileWithTrackedChange()},
     )
     const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(item)
     t.regex(page.text, /ระบบแสดง “ร่าง\.docx” ให้ตรงกับต้นฉบับไม่ได้/)

@@ -11,9 +11,9 @@ import {
   postAcceptedForm,
   seatTestMember,
 } from '../../../support/committee/meetings.ts'
-import {attachItemEnclosures, meetingWithPack, secretItemPattern} from '../../../support/committee/packs.ts'
+import {attachItemEnclosures, secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
 import {buildPdfUpload, downloadBytes, downloadPdfPages, extractPdfPages} from '../../../support/formats/pdf.ts'
-import {releasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
@@ -36,7 +36,7 @@ async function replace(t: ExecutionContext, secretary: Client, item: string, ...
 }
 
 test('after the invitation, pack pages keep their numbers and only changed pages need printing', async (t) => {
-  const {deps, secretary, member, recused, meeting, first, secret, last, pack} = await meetingWithPack(t)
+  const {deps, secretary, member, recused, meeting, first, secret, last, pack} = await setUpMeetingWithEnclosures(t)
   await runJobs(deps)
   await replace(t, secretary, first, 'หนึ่ง', 'สอง', 'สาม', 'สี่')
   await runJobs(deps)
@@ -71,7 +71,7 @@ test('after the invitation, pack pages keep their numbers and only changed pages
 })
 
 test('postponing a meeting changes only the cover of its document pack, and reprocessing an attachment creates a new version of the pack', async (t) => {
-  const {deps, secretary, meeting, first, pack} = await meetingWithPack(t)
+  const {deps, secretary, meeting, first, pack} = await setUpMeetingWithEnclosures(t)
   const [{id}] = (await model(secretary, first)).papers
   const rendition = deps.db.updateTable('fileRendition').where('fileId', '=', id)
   await rendition.set({outcome: 'other', pages: 0}).execute()
@@ -149,7 +149,7 @@ test('sent minutes are included in the pack, filtered for each reader but with t
 })
 
 test('an upgrade assigns page numbers to the packs of meetings that were already announced, and gives inserted minutes page numbers with a letter suffix', async (t) => {
-  const {db} = await upgradeTestDatabase(await releasedDatabase(t, 3))
+  const {db} = await upgradeTestDatabase(await openReleasedDatabase(t, 3))
   const called = await db.selectFrom('meeting').select('id').where('state', '=', 'called').execute()
   const sections = (await Promise.all(called.map(({id}) => loadPackPageLabels(db, id)))).flatMap((each) => [...each])
   t.true(sections.some(([id]) => id.startsWith('minutes')))
@@ -183,7 +183,7 @@ for (const isSecret of [false, true])
   })
 
 test('enclosures keep their numbers when one before them is withdrawn', async (t) => {
-  const {secretary, first, pack} = await meetingWithPack(t)
+  const {secretary, first, pack} = await setUpMeetingWithEnclosures(t)
   const papers = async () => (await model(secretary, first)).papers
   const add = async (name: string) => secretary.upload(`${first}/papers`, {}, await buildPdfUpload(`${name}.pdf`, name))
   for (const name of ['ข', 'ค']) await add(name)
@@ -196,7 +196,7 @@ test('enclosures keep their numbers when one before them is withdrawn', async (t
 })
 
 test('the on-screen viewer shows a PDF form with its field values rendered, as the pack does', async (t) => {
-  const {secretary, member, first} = await meetingWithPack(t)
+  const {secretary, member, first} = await setUpMeetingWithEnclosures(t)
   const pdf = await PDFDocument.create()
   const field = {Subtype: 'Widget', FT: 'Tx', Rect: [50, 50, 250, 80], V: PDFHexString.fromText('๑๒,๕๐๐ บาท')}
   pdf.addPage().node.addAnnot(pdf.context.register(pdf.context.obj(field)))

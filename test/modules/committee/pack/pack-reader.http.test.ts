@@ -9,7 +9,7 @@ import {
   meetingCalledForToday,
   postAcceptedForm,
 } from '../../../support/committee/meetings.ts'
-import {meetingWithPack, secretItemPattern} from '../../../support/committee/packs.ts'
+import {secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
 import {lastPathSegment, setPackPageLabels} from '../../../support/committee/page-labels.ts'
 import {buildPdfUpload, downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {quick} from '../../../support/marks.ts'
@@ -23,7 +23,7 @@ const nameAt = async (client: Client, path: string) =>
 const corrected = async () => ({...(await buildPdfUpload('ใหม่.pdf', 'ก')), field: 'file'})
 
 async function numbered(t: ExecutionContext) {
-  const office = await meetingWithPack(t)
+  const office = await setUpMeetingWithEnclosures(t)
   const {deps, secretary, meeting, first, secret, last} = office
   const [paper] = (await model(secretary, first)).papers
   const [secretPaper] = (await model(secretary, secret)).papers
@@ -105,7 +105,7 @@ test('a search result shows the page number of the match, unless the file’s te
 })
 
 test('enclosure titles are entered on upload and edited together, and appear in the agenda, pack and search', async (t) => {
-  const {deps, secretary, member, meeting, first, pack} = await meetingWithPack(t)
+  const {deps, secretary, member, meeting, first, pack} = await setUpMeetingWithEnclosures(t)
   const files = [await buildPdfUpload('scan_01.pdf', 'ก'), await buildPdfUpload('scan_02.pdf', 'ข')]
   const attach = async (fileTitles: string) => (await secretary.upload(`${first}/papers`, {fileTitles}, files)).status
   t.deepEqual(

@@ -4,7 +4,7 @@ import {getDocumentProxy} from 'unpdf'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
 import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {attachItemEnclosures, meetingWithPack, secretItemPattern} from '../../../support/committee/packs.ts'
+import {attachItemEnclosures, secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
 import {onceOf} from '../../../support/database.ts'
 import {
   buildPdfUpload,
@@ -29,7 +29,7 @@ async function wordFile(name: string, text: string) {
 }
 
 test('each member’s pack contains only what they may read, with shared page numbers, and secret pages show their name and copy number', async (t) => {
-  const {deps, unitId, nobody, secretary, chair, member, recused, pack, secret} = await meetingWithPack(t)
+  const {deps, unitId, nobody, secretary, chair, member, recused, pack, secret} = await setUpMeetingWithEnclosures(t)
   const whole = await downloadPdfPages(member.client, pack)
   t.is(whole.length, 11)
   t.regex(whole[0] ?? '', /ครั้งที่ 1\/2570.*จัดทำครั้งที่ 1/s)
@@ -61,7 +61,7 @@ test('each member’s pack contains only what they may read, with shared page nu
 })
 
 test('a secret item is omitted from the pack of a member recused after their first download, and always for an API token', async (t) => {
-  const {secretary, member, chair, pack, secret} = await meetingWithPack(t)
+  const {secretary, member, chair, pack, secret} = await setUpMeetingWithEnclosures(t)
   t.regex((await downloadPdfPages(member.client, pack)).join(), secretItemPattern)
   const parties = member.name
   await postAcceptedForm(
@@ -80,7 +80,7 @@ test('a secret item is omitted from the pack of a member recused after their fir
 })
 
 test('the secretary can print a member’s meeting pack, which includes secret pages only once a numbered copy is registered for that member', async (t) => {
-  const {secretary, member, recused, meeting, pack, secret} = await meetingWithPack(t)
+  const {secretary, member, recused, meeting, pack, secret} = await setUpMeetingWithEnclosures(t)
   t.notRegex(
     (await downloadPdfPages(secretary, `${pack}?member=${member.id}`)).join(),
     secretItemPattern,
@@ -105,7 +105,7 @@ test('the secretary can print a member’s meeting pack, which includes secret p
 })
 
 test('a password-protected or corrupt PDF is reported on upload and only listed in the pack; a picture is merged and a Word file is attached', async (t) => {
-  const {deps, secretary, member, last, secret, pack} = await meetingWithPack(t)
+  const {deps, secretary, member, last, secret, pack} = await setUpMeetingWithEnclosures(t)
   const locked = {field: 'files', name: 'ล็อก.pdf', bytes: await buildTestPdf(['ก'], {userPassword: 'x'})}
   const broken = {field: 'files', name: 'เสีย.pdf', bytes: sampleFileBytes.pdf}
   const picture = {field: 'files', name: 'ภาพ.png', bytes: sampleFileBytes.png}
@@ -139,7 +139,7 @@ test('a password-protected or corrupt PDF is reported on upload and only listed 
 })
 
 onceOf(test)('the pack’s page shows progress until the pack is ready', async (t) => {
-  const {member, meeting, pack} = await meetingWithPack(t)
+  const {member, meeting, pack} = await setUpMeetingWithEnclosures(t)
   let page = await model(member.client, `${meeting}/pack`)
   while (page.progress) page = await model(member.client, `${meeting}/pack`)
   t.is(page.file, pack)
@@ -149,7 +149,7 @@ onceOf(test)('the pack’s page shows progress until the pack is ready', async (
 
 inLibreOffice(test)('a Word file is converted for the pack, the item page and search', async (t) => {
   t.timeout(120_000)
-  const {deps, secretary, member, recused, last, secret, pack} = await meetingWithPack(t)
+  const {deps, secretary, member, recused, last, secret, pack} = await setUpMeetingWithEnclosures(t)
   deps.config.libreOffice = 'soffice'
   await attachItemEnclosures(t, secretary, last, await wordFile('ร่าง.docx', 'ประกาศจังหวัดเรื่องการกำหนดรางวัล'))
   await attachItemEnclosures(t, secretary, secret, await wordFile('ร่างลับ.docx', 'ร่างคำสั่งลงโทษ'))
@@ -162,7 +162,7 @@ inLibreOffice(test)('a Word file is converted for the pack, the item page and se
 })
 
 test('a corrected enclosure replaces the old one in a new pack version, which the Today page announces until it is seen', async (t) => {
-  const {secretary, member, recused, meeting, first, secret, pack} = await meetingWithPack(t)
+  const {secretary, member, recused, meeting, first, secret, pack} = await setUpMeetingWithEnclosures(t)
   await attachItemEnclosures(t, secretary, first, await buildPdfUpload('ภาคผนวก.pdf', 'ภาคผนวก ก'))
   const [old] = (await model(secretary, first)).papers
   const corrected = {...(await buildPdfUpload('แก้ไข.pdf', 'ตารางที่แก้แล้ว')), field: 'file'}
@@ -196,7 +196,7 @@ test('a corrected enclosure replaces the old one in a new pack version, which th
 })
 
 test('the agenda lists the enclosures, and a downloaded enclosure has its number in the file name', async (t) => {
-  const {secretary, member, meeting, first, last} = await meetingWithPack(t)
+  const {secretary, member, meeting, first, last} = await setUpMeetingWithEnclosures(t)
   const names = []
   for (const item of [first, last]) {
     const {headers} = await member.client.get((await model(member.client, item)).papers[0].href)
@@ -212,7 +212,7 @@ test('the agenda lists the enclosures, and a downloaded enclosure has its number
 })
 
 test('search finds items and enclosures by name and text for permitted readers only, and drops text once it is encrypted', async (t) => {
-  const {deps, secretary, member, recused, first, secret, last} = await meetingWithPack(t)
+  const {deps, secretary, member, recused, first, secret, last} = await setUpMeetingWithEnclosures(t)
   const found = async (client: Client, q: string) => {
     const {groups} = await model(client, `/search?q=${encodeURIComponent(q)}`)
     return groups.flatMap(({items}: {items: {href: string}[]}) => items.map(({href}) => href.split('#')[0]))
@@ -239,7 +239,7 @@ test('search finds items and enclosures by name and text for permitted readers o
 })
 
 test('item navigation skips items that a member may not read, and a member prints only their own notes', async (t) => {
-  const {member, recused, meeting, first, secret, last} = await meetingWithPack(t)
+  const {member, recused, meeting, first, secret, last} = await setUpMeetingWithEnclosures(t)
   t.like((await model(member.client, first)).turning, {previous: null, next: {href: secret, secrecy: 'ลับ'}})
   t.like((await model(recused.client, first)).turning, {next: {href: last}})
   await postAcceptedForm(t, member.client, `${first}/note`, {text: 'ถามเรื่องน้ำหนัก', was: ''})

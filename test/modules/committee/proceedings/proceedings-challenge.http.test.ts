@@ -1,12 +1,12 @@
 import test from 'ava'
-import {meetingWithClock} from '../../../support/committee/meeting-room.ts'
+import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput} from '../../../support/committee/meetings.ts'
 import {
   absentFromItemInput,
-  meetingTypedLater,
-  proceedingsFormActions,
+  createProceedingsFormActions,
   proceedingsRowInput,
   readProceedingsDefaults,
+  setUpUnrecordedPastMeeting,
   trailingId,
 } from '../../../support/committee/proceedings.ts'
 
@@ -17,7 +17,7 @@ const ballot = (item: string | undefined, member: {id: string} | undefined, vote
 })
 
 test('a secret ballot that let a member stay despite a challenge to their impartiality can be recorded, corrected and removed after the meeting', async (t) => {
-  const {deps, members, items, plain, record, minutes} = await meetingTypedLater(t)
+  const {deps, members, items, plain, record, minutes} = await setUpUnrecordedPastMeeting(t)
   const printed = async () => (await minutes()).parts[3].items[0].paragraphs.join()
   const counted = () =>
     deps.db.selectFrom('resolution').select(['present', 'challengedPresent', 'keepVotesFor', 'unchallenged']).execute()
@@ -37,7 +37,7 @@ test('a secret ballot that let a member stay despite a challenge to their impart
 })
 
 test('a ballot on keeping a member whose impartiality was challenged is rejected if it is incomplete, has impossible counts or did not pass', async (t) => {
-  const office = await meetingTypedLater(t, [agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'})])
+  const office = await setUpUnrecordedPastMeeting(t, [agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'})])
   const {members, items, plain, submit, record} = office
   for (const [typed, error] of [
     [ballot(items[0], members[2], ''), /#f-keepVotesFor/],
@@ -61,7 +61,7 @@ test('a ballot on keeping a member whose impartiality was challenged is rejected
 })
 
 test('a ballot recorded live appears in the proceedings form, and survives a submission that omits its fields', async (t) => {
-  const office = await meetingWithClock(t)
+  const office = await setUpMeetingWithManualClock(t)
   const {deps, secretary, meeting, members, items, at, post, end} = office
   await post(`${meeting}/opening`)
   await post(`${items[0]}/recusals`, {memberId: members[2]?.id, way: 'challenged', ground: 'kin', keepVotesFor: '4'})
@@ -74,6 +74,6 @@ test('a ballot recorded live appears in the proceedings form, and survives a sub
   t.like(shown, ballot(items[0], members[2], '4'))
   const others = Object.entries(shown).filter(([name]) => !/^(challenge|keepVotes)/.test(name))
   await post(`${meeting}/proceedings`, {...Object.fromEntries(others), reason: 'ตรวจทาน'})
-  await proceedingsFormActions(t, office).record({reason: 'ตรวจทาน'})
+  await createProceedingsFormActions(t, office).record({reason: 'ตรวจทาน'})
   t.deepEqual(await stored(), before)
 })

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {
-  meetingTypedLater,
   type ProceedingsFields,
   proceedingsRowInput,
   readProceedingsDefaults,
+  setUpUnrecordedPastMeeting,
 } from '../../../support/committee/proceedings.ts'
 
 const hiddenValue = (html: string, name: string) => new RegExp(`name="${name}" value="([^"]*)"`).exec(html)?.[1] ?? ''
@@ -12,8 +12,8 @@ const hiddenValue = (html: string, name: string) => new RegExp(`name="${name}" v
  * Sets up a proceedings form that is stale: since it was opened, the end time has changed and the second item was
  * resolved.
  */
-async function stalePage(t: Parameters<typeof meetingTypedLater>[0]) {
-  const office = await meetingTypedLater(t)
+async function stalePage(t: Parameters<typeof setUpUnrecordedPastMeeting>[0]) {
+  const office = await setUpUnrecordedPastMeeting(t)
   const {secretary, meeting, items, plain, record} = office
   const path = `${meeting}/proceedings`
   await record(plain)

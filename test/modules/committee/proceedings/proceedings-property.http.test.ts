@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {meetingWithClock} from '../../../support/committee/meeting-room.ts'
+import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput} from '../../../support/committee/meetings.ts'
 import {
   absentFromItemInput,
-  meetingTypedLater,
+  createProceedingsFormActions,
   type ProceedingsFields,
-  proceedingsFormActions,
   proceedingsRowInput,
   readProceedingsDefaults,
+  setUpUnrecordedPastMeeting,
 } from '../../../support/committee/proceedings.ts'
 
 const agenda = ['3', '3', '4', '4', '5'].map((part, index) => agendaItemInput({part, title: `เรื่อง ${index + 1}`}))
@@ -67,7 +67,7 @@ function courseOf({order, absent, lastMember, isLastCutOff, items}: Meeting) {
 }
 
 async function recordLive(t: ExecutionContext, meeting: Meeting) {
-  const office = await meetingWithClock(t, agenda, 0)
+  const office = await setUpMeetingWithManualClock(t, agenda, 0)
   const {members, items, at, post, member} = office
   const {absent, lastMember} = meeting
   const inRoom = new Set(
@@ -106,7 +106,7 @@ async function recordLive(t: ExecutionContext, meeting: Meeting) {
 
 /** Records the meeting afterwards through the proceedings draft, entering the items one by one in random order. */
 async function typeLater(t: ExecutionContext, meeting: Meeting) {
-  const office = await meetingTypedLater(t, agenda)
+  const office = await setUpUnrecordedPastMeeting(t, agenda)
   const {secretary, members, items, post, record} = office
   const course = courseOf(meeting)
   const last = course.at(-1)
@@ -159,7 +159,7 @@ test('a meeting has the same minutes whether it was recorded live or typed later
       const later = await typeLater(t, meeting)
       assert.deepEqual(withoutIds(await later.minutes()), minutes)
       // Submitting the page of a live meeting unchanged must not change its minutes either.
-      await proceedingsFormActions(t, live).record({})
+      await createProceedingsFormActions(t, live).record({})
       assert.deepEqual(withoutIds(await live.minutes()), minutes)
     }),
     {numRuns: 8, endOnFailure: true},

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {meetingWithClock} from '../../../support/committee/meeting-room.ts'
+import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {
   absentFromItemInput,
-  meetingTypedLater,
-  proceedingsFormActions,
+  createProceedingsFormActions,
   proceedingsRowInput,
   readProceedingsDefaults,
+  setUpUnrecordedPastMeeting,
   trailingId,
 } from '../../../support/committee/proceedings.ts'
 import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
@@ -15,7 +15,7 @@ const nextMeeting = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อ�
 const errorsIn = (html: string) => [...html.matchAll(/<li><a href="#f-([a-zA-Z]+)/g)].map(([, name]) => name)
 
 test('one submission records twelve items and drafts minutes with the entered times, attendance and outcomes', async (t) => {
-  const office = await meetingTypedLater(
+  const office = await setUpUnrecordedPastMeeting(
     t,
     Array.from({length: 12}, (_, index) => agendaItemInput({title: `เรื่อง ${index + 1}`})),
   )
@@ -59,7 +59,7 @@ test('one submission records twelve items and drafts minutes with the entered ti
 })
 
 test('all errors come back at once, each at its field, and nothing is stored', async (t) => {
-  const {deps, members, items, plain, submit, record} = await meetingTypedLater(t)
+  const {deps, members, items, plain, submit, record} = await setUpUnrecordedPastMeeting(t)
   const answer = await submit({
     ...plain,
     ended: '9.00',
@@ -77,7 +77,7 @@ test('all errors come back at once, each at its field, and nothing is stored', a
 })
 
 test('proceedings with a lost quorum and a voter who has a conflict of interest are saved as entered after the secretary confirms the warnings', async (t) => {
-  const office = await meetingTypedLater(t, [agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'})])
+  const office = await setUpUnrecordedPastMeeting(t, [agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'})])
   const {deps, meeting, members, items, plain, submit, record, minutes, secretary} = office
   t.like(await readProceedingsDefaults(secretary, meeting), absentFromItemInput(items[1], members[5], 'party'))
   const typed = {
@@ -98,7 +98,7 @@ test('proceedings with a lost quorum and a voter who has a conflict of interest 
 })
 
 test('a meeting that had no quorum and considered no item is recorded as failed', async (t) => {
-  const {meeting, members, items, plain, record, read} = await meetingTypedLater(t)
+  const {meeting, members, items, plain, record, read} = await setUpUnrecordedPastMeeting(t)
   const absent = members.slice(2).map(({id}) => proceedingsRowInput(id, {attendance: 'absent'}))
   t.is(
     await record(
@@ -111,13 +111,13 @@ test('a meeting that had no quorum and considered no item is recorded as failed'
 })
 
 test('a correction changes outcomes, the next agenda and sent minutes without reopening the meeting', async (t) => {
-  const office = await meetingWithClock(t, [
+  const office = await setUpMeetingWithManualClock(t, [
     agendaItemInput({title: 'หนึ่ง'}),
     agendaItemInput({title: 'สอง'}),
     agendaItemInput({title: 'สาม'}),
   ])
   const {meeting, members, items, committeeId, at, post, read, end, minutes} = office
-  const {submit, record} = proceedingsFormActions(t, office)
+  const {submit, record} = createProceedingsFormActions(t, office)
   const next = await post('/meetings', {committeeId, ...nextMeeting})
   const carried = async () =>
     (await read(next)).agenda[2].items.flatMap((it: {title: string; badge: {label: string} | null}) =>
@@ -152,7 +152,7 @@ test('a correction changes outcomes, the next agenda and sent minutes without re
 })
 
 test('a resolution that a letter has announced cannot be removed, and the error appears at its item', async (t) => {
-  const {deps, items, plain, submit, record, post, minutes} = await meetingTypedLater(t)
+  const {deps, items, plain, submit, record, post, minutes} = await setUpUnrecordedPastMeeting(t)
   await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'resolved'})})
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   await post(`/resolutions/${id}/letters`, {addressee: 'นายดำ', text: 'เพื่อทราบ', signer: 'ประธาน'})
@@ -164,7 +164,7 @@ test('a resolution that a letter has announced cannot be removed, and the error 
 })
 
 test('a vote corrected from roll call to secret ballot no longer shows how members voted', async (t) => {
-  const {deps, members, items, plain, record} = await meetingTypedLater(t)
+  const {deps, members, items, plain, record} = await setUpUnrecordedPastMeeting(t)
   const ballots = () => deps.db.selectFrom('ballot').select('id').execute()
   await record({
     ...plain,
@@ -176,7 +176,7 @@ test('a vote corrected from roll call to secret ballot no longer shows how membe
 })
 
 test('a saved draft is restored for its author, survives an added item, and does not change the meeting', async (t) => {
-  const {deps, secretary, meeting, items, plain, post, read, record, minutes} = await meetingTypedLater(t)
+  const {deps, secretary, meeting, items, plain, post, read, record, minutes} = await setUpUnrecordedPastMeeting(t)
   const typed = {...plain, ...proceedingsRowInput(items[0], {discussion: 'ข้อความลับในร่าง'})}
   await post(`${meeting}/proceedings/draft`, {...(await readProceedingsDefaults(secretary, meeting)), ...typed})
   t.notRegex(JSON.stringify(await deps.db.selectFrom('proceedingsDraft').selectAll().execute()), /ข้อความลับ/)
@@ -189,7 +189,7 @@ test('a saved draft is restored for its author, survives an added item, and does
 })
 
 test('a draft gets a conflict instead of overwriting a later change, and can be discarded', async (t) => {
-  const {secretary, meeting, items, plain, post, edit, submit, record} = await meetingTypedLater(t)
+  const {secretary, meeting, items, plain, post, edit, submit, record} = await setUpUnrecordedPastMeeting(t)
   await record(plain)
   await post(`${meeting}/proceedings/draft`, {...(await readProceedingsDefaults(secretary, meeting)), ended: '12.00'})
   await edit(`${meeting}/minutes/items/${trailingId(items[0] ?? '')}`, {discussion: 'ข้อความของเพื่อนร่วมงาน'})
@@ -202,7 +202,7 @@ test('a draft gets a conflict instead of overwriting a later change, and can be 
 })
 
 test('a long text field omitted from the submission keeps its value, and a forgotten item can be added after the meeting', async (t) => {
-  const {secretary, meeting, items, plain, post, read, record, minutes} = await meetingTypedLater(t)
+  const {secretary, meeting, items, plain, post, read, record, minutes} = await setUpUnrecordedPastMeeting(t)
   await record({...plain, ...proceedingsRowInput(items[0], {discussion: 'คงไว้'})})
   t.is((await secretary.post(`${meeting}/items`, agendaItemInput({part: '5'}))).status, 409)
   await post(`${meeting}/items`, agendaItemInput({part: '5', from: 'proceedings'}))
@@ -217,7 +217,7 @@ test('a long text field omitted from the submission keeps its value, and a forgo
 })
 
 test('the chair records the item that concerns the secretary, who never sees it', async (t) => {
-  const office = await meetingTypedLater(t, [
+  const office = await setUpUnrecordedPastMeeting(t, [
     agendaItemInput(),
     agendaItemInput({title: 'เรื่องของเลขานุการ', parties: 'เลขา ถนัดจด'}),
   ])
@@ -272,7 +272,7 @@ test('a disciplinary case receives a resolution that is recorded after the meeti
 })
 
 test('a past meeting stays on the secretary’s Today page until its proceedings are recorded', async (t) => {
-  const {secretary, meeting, members, plain, record} = await meetingTypedLater(t)
+  const {secretary, meeting, members, plain, record} = await setUpUnrecordedPastMeeting(t)
   const link = new RegExp(`href="${meeting}/proceedings"`)
   t.regex((await secretary.get('/')).text, link)
   t.notRegex((await members[0]?.client.get('/'))?.text ?? '', link)
@@ -281,7 +281,7 @@ test('a past meeting stays on the secretary’s Today page until its proceedings
 })
 
 test('using the live meeting page after the meeting date does not put the order of items, arrivals or departures into the minutes', async (t) => {
-  const {meeting, items, member, post, edit, minutes} = await meetingTypedLater(t)
+  const {meeting, items, member, post, edit, minutes} = await setUpUnrecordedPastMeeting(t)
   for (const index of [0, 1, 2, 3]) await member('arrivals', index)
   await post(`${meeting}/opening`)
   await member('departures', 3)
@@ -298,7 +298,7 @@ test('using the live meeting page after the meeting date does not put the order 
 })
 
 test('members choose a presider for the item from which the presiding vice-chair is recused', async (t) => {
-  const office = await meetingWithClock(t, [agendaItemInput({parties: 'วีระ กล้าหาญ'}), agendaItemInput()], 0)
+  const office = await setUpMeetingWithManualClock(t, [agendaItemInput({parties: 'วีระ กล้าหาญ'}), agendaItemInput()], 0)
   const {secretary, meeting, members, items, member, post, end} = office
   for (const index of [1, 2, 3, 4]) await member('arrivals', index)
   await post(`${meeting}/opening`)
@@ -313,7 +313,7 @@ test('members choose a presider for the item from which the presiding vice-chair
 })
 
 test('an agenda item that was only acknowledged keeps that outcome when it gets a task, and keeps the task when the proceedings are corrected', async (t) => {
-  const {secretary, meeting, items, plain, post, record, minutes} = await meetingTypedLater(t)
+  const {secretary, meeting, items, plain, post, record, minutes} = await setUpUnrecordedPastMeeting(t)
   await record(plain)
   await post(`${items[0]}/tasks`, {what: 'รายงานผล', who: 'สำนักงานจังหวัด'})
   t.like(await readProceedingsDefaults(secretary, meeting), proceedingsRowInput(items[0], {outcome: 'noted'}))
@@ -322,7 +322,7 @@ test('an agenda item that was only acknowledged keeps that outcome when it gets 
 })
 
 test('the secretary is asked to confirm if a member left early but is not marked absent from any item, or if a change would delete a dissent', async (t) => {
-  const {members, items, plain, post, record, submit} = await meetingTypedLater(t)
+  const {members, items, plain, post, record, submit} = await setUpUnrecordedPastMeeting(t)
   await record({...plain, ...proceedingsRowInput(items[2], {outcome: 'voted', for: '4', against: '1'})})
   await post(`${items[2]}/dissents`, {memberId: members[3]?.id, reason: 'ข้อมูลไม่พอ'})
   const leftEarly = {confirmed: 'none', ...proceedingsRowInput(members[3]?.id, {left: '11.00'})}

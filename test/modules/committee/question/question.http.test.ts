@@ -2,7 +2,7 @@ import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {comingMeeting, isTextOnToday, readPanelModel} from '../../../support/committee/member-acts.ts'
+import {isTextOnTodayPage, readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
 import {htmlProblems} from '../../../support/html.ts'
 
 const toAnswer = 'ตอบข้อซักถามของกรรมการ'
@@ -15,10 +15,13 @@ const questionsOn = async (client: Client, item: string) =>
 const firstOn = async (client: Client, item: string) => `${item}/questions/${(await questionsOn(client, item))[0].id}`
 
 test('a question appears on the secretary’s Today page, and the answer stays on the member’s until it is read', async (t) => {
-  const {deps, secretary, mali, piti, item} = await comingMeeting(t)
+  const {deps, secretary, mali, piti, item} = await setUpUpcomingMeeting(t)
   await postAcceptedForm(t, mali.client, `${item}/questions`, {text, memberId: piti.id, askedOn: '1/1/2570'})
   t.like(await questionsOn(piti.client, item), [{name: mali.name, askedOn: '2027-01-15', text, withdraw: null}])
-  t.deepEqual([await isTextOnToday(secretary, toAnswer), await isTextOnToday(mali.client, toAnswer)], [true, false])
+  t.deepEqual(
+    [await isTextOnTodayPage(secretary, toAnswer), await isTextOnTodayPage(mali.client, toAnswer)],
+    [true, false],
+  )
   const question = await firstOn(secretary, item)
   t.is((await piti.client.post(`${question}/answer`, answer)).status, 403)
   t.is((await piti.client.post(`${question}/withdrawal`, {})).status, 403)
@@ -26,31 +29,34 @@ test('a question appears on the secretary’s Today page, and the answer stays o
 
   await postAcceptedForm(t, secretary, `${question}/answer`, answer)
   t.is((await secretary.post(`${question}/answer`, answer)).status, 409)
-  t.false(await isTextOnToday(secretary, toAnswer))
-  t.deepEqual([await isTextOnToday(mali.client, toRead), await isTextOnToday(piti.client, toRead)], [true, false])
+  t.false(await isTextOnTodayPage(secretary, toAnswer))
+  t.deepEqual(
+    [await isTextOnTodayPage(mali.client, toRead), await isTextOnTodayPage(piti.client, toRead)],
+    [true, false],
+  )
   t.deepEqual(await htmlProblems((await mali.client.get(item)).text), [])
   t.is((await mali.client.post(`${question}/withdrawal`, {})).status, 409)
   t.is((await piti.client.post(`${question}/acknowledgement`, {version: '2'})).status, 403)
   await postAcceptedForm(t, mali.client, `${question}/acknowledgement`, {version: '2'})
-  t.false(await isTextOnToday(mali.client, toRead))
+  t.false(await isTextOnTodayPage(mali.client, toRead))
 
   await postAcceptedForm(t, secretary, `${question}/answer`, {...answer, answer: 'งบลงทุน', version: '3'})
-  t.true(await isTextOnToday(mali.client, toRead), 'a corrected answer is read anew')
+  t.true(await isTextOnTodayPage(mali.client, toRead), 'a corrected answer is read anew')
   await postAcceptedForm(t, secretary, `${question}/answer`, {...answer, answer: '', version: '4'})
-  t.true(await isTextOnToday(secretary, toAnswer))
+  t.true(await isTextOnTodayPage(secretary, toAnswer))
   await postAcceptedForm(t, mali.client, `${question}/withdrawal`)
   t.deepEqual(await questionsOn(secretary, item), [])
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('a member who is recused later cannot see the questions on a secret item, not even their own', async (t) => {
-  const {deps, secretary, mali, piti, meeting, secret} = await comingMeeting(t)
+  const {deps, secretary, mali, piti, meeting, secret} = await setUpUpcomingMeeting(t)
   await postAcceptedForm(t, mali.client, `${secret}/questions`, {text})
-  t.false(await isTextOnToday(secretary, 'เรื่องปกปิด'))
+  t.false(await isTextOnTodayPage(secretary, 'เรื่องปกปิด'))
   const question = await firstOn(secretary, secret)
   await postAcceptedForm(t, secretary, `${question}/answer`, answer)
   await postAcceptedForm(t, secretary, `${secret}/recusals`, {memberId: mali.id, way: 'declared', ground: 'kin'})
-  t.false(await isTextOnToday(mali.client, toRead))
+  t.false(await isTextOnTodayPage(mali.client, toRead))
   for (const path of [secret, `${secret}/questions`]) t.is((await mali.client.get(path)).status, 404)
   for (const path of [`${secret}/questions`, `${question}/withdrawal`, `${question}/acknowledgement`])
     t.is((await mali.client.post(path, {text, version: '2'})).status, 404)

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {meetingWithClock} from '../../../support/committee/meeting-room.ts'
+import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput} from '../../../support/committee/meetings.ts'
 import {buildPdfUpload} from '../../../support/formats/pdf.ts'
 
 const three = ['หนึ่ง', 'สอง', 'สาม'].map((title) => agendaItemInput({title}))
 
 test('the next item becomes current automatically, and is minuted as not reached if nothing is recorded for it', async (t) => {
-  const {meeting, items, post, read, end} = await meetingWithClock(t, three)
+  const {meeting, items, post, read, end} = await setUpMeetingWithManualClock(t, three)
   await post(`${meeting}/opening`)
   await post(`${items[1]}/closing`, {as: 'noted'})
   t.is((await read(`${meeting}/room`)).current.place, '4.3')
@@ -19,7 +19,7 @@ test('the next item becomes current automatically, and is minuted as not reached
 })
 
 test('closing the wrong item can be undone without a trace in the minutes', async (t) => {
-  const {meeting, items, post, edit, secretary, end} = await meetingWithClock(t, three)
+  const {meeting, items, post, edit, secretary, end} = await setUpMeetingWithManualClock(t, three)
   await post(`${meeting}/opening`)
   await post(`${items[0]}/closing`, {as: 'noted'})
   t.is((await secretary.post(`${items[0]}/opening/removal`)).status, 409)
@@ -29,7 +29,7 @@ test('closing the wrong item can be undone without a trace in the minutes', asyn
 })
 
 test('saving discussion notes marks an agenda item as under discussion, and no other item can be concluded until it is finished', async (t) => {
-  const {meeting, items, post, secretary, end} = await meetingWithClock(t, three)
+  const {meeting, items, post, secretary, end} = await setUpMeetingWithManualClock(t, three)
   const notes = {discussion: 'ซักถาม', was: ''}
   t.is((await secretary.post(`${items[0]}/discussion`, notes)).status, 409)
   await post(`${meeting}/opening`)
@@ -40,7 +40,7 @@ test('saving discussion notes marks an agenda item as under discussion, and no o
 })
 
 test('an item with a recused member must be opened explicitly, and that member’s live page does not link to it', async (t) => {
-  const {meeting, items, post, read, secretary, members} = await meetingWithClock(t, [
+  const {meeting, items, post, read, secretary, members} = await setUpMeetingWithManualClock(t, [
     agendaItemInput({parties: 'ปิติ ยินดี'}),
     agendaItemInput(),
   ])
@@ -56,7 +56,7 @@ test('an item with a recused member must be opened explicitly, and that member�
 })
 
 test('attendance is taken once for each member, and only of members', async (t) => {
-  const {deps, meeting, post, secretary, members} = await meetingWithClock(t, three, 1)
+  const {deps, meeting, post, secretary, members} = await setUpMeetingWithManualClock(t, three, 1)
   for (const fields of [{memberIds: []}, {memberIds: [newId()]}])
     t.is((await secretary.post(`${meeting}/roll-call`, fields)).status, 422)
   for (const {id} of members.slice(0, 2)) await post(`${meeting}/roll-call`, {memberIds: id})
@@ -64,7 +64,7 @@ test('attendance is taken once for each member, and only of members', async (t) 
 })
 
 test('files uploaded with a secret item are encrypted, even if the secretary is a party to the item', async (t) => {
-  const {deps, meeting, secretary} = await meetingWithClock(t, [], 0)
+  const {deps, meeting, secretary} = await setUpMeetingWithManualClock(t, [], 0)
   const fields = agendaItemInput({secrecy: 'secret', parties: 'เลขา ถนัดจด'})
   t.is(
     (await secretary.upload(`${meeting}/items`, fields, [await buildPdfUpload('สำนวน.pdf', 'พยาน')])).location,
@@ -74,7 +74,7 @@ test('files uploaded with a secret item are encrypted, even if the secretary is 
 })
 
 test('the projector view shows the meeting pack’s page numbers and marks a defeated motion as not passed', async (t) => {
-  const {deps, meeting, post, read, secretary} = await meetingWithClock(t, [])
+  const {deps, meeting, post, read, secretary} = await setUpMeetingWithManualClock(t, [])
   const {location: item} = await secretary.upload(`${meeting}/items`, agendaItemInput(), [
     await buildPdfUpload('แผน.pdf', 'ตาราง'),
   ])

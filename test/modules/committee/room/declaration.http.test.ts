@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Client} from '../../../support/app.ts'
 import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {comingMeeting, readPanelModel} from '../../../support/committee/member-acts.ts'
+import {readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
 
 const retractionOn = async (client: Client, meeting: string): Promise<string> =>
   (await readPanelModel(client, meeting, '_declarations')).declarations[0].retract.action
 
 test('declaring an interest recuses the member at once, and no other member can retract the declaration', async (t) => {
-  const {secretary, mali, piti, meeting, secret} = await comingMeeting(t)
+  const {secretary, mali, piti, meeting, secret} = await setUpUpcomingMeeting(t)
   t.is((await mali.client.post(`${secret}/declaration`, {ground: 'other'})).status, 422)
   t.is((await secretary.post(`${secret}/declaration`, {ground: 'kin'})).status, 403)
   t.is(await postAcceptedForm(t, mali.client, `${secret}/declaration`, {ground: 'kin', note: 'เป็นหลาน'}), meeting)
@@ -25,14 +25,14 @@ test('declaring an interest recuses the member at once, and no other member can 
 })
 
 test('a member cannot lift a recusal that the secretary recorded', async (t) => {
-  const {deps, secretary, mali, item} = await comingMeeting(t)
+  const {deps, secretary, mali, item} = await setUpUpcomingMeeting(t)
   await postAcceptedForm(t, secretary, `${item}/recusals`, {memberId: mali.id, way: 'declared', ground: 'kin'})
   const {id} = await deps.db.selectFrom('recusal').select('id').executeTakeFirstOrThrow()
   t.is((await mali.client.post(`${item}/declaration/${id}/retraction`, {})).status, 404)
 })
 
 test('retracting a declaration never readmits a member who is a party to the item', async (t) => {
-  const {secretary, mali, piti, meeting, item} = await comingMeeting(t)
+  const {secretary, mali, piti, meeting, item} = await setUpUpcomingMeeting(t)
   for (const {client} of [mali, piti]) await postAcceptedForm(t, client, `${item}/declaration`, {ground: 'party'})
   await postAcceptedForm(t, piti.client, await retractionOn(piti.client, meeting))
   await postAcceptedForm(
@@ -49,7 +49,7 @@ test('retracting a declaration never readmits a member who is a party to the ite
 })
 
 test('a member cannot retract a declaration once the meeting has begun', async (t) => {
-  const {deps, mali, meeting, item} = await comingMeeting(t)
+  const {deps, mali, meeting, item} = await setUpUpcomingMeeting(t)
   await postAcceptedForm(t, mali.client, `${item}/declaration`, {ground: 'kin'})
   const retraction = await retractionOn(mali.client, meeting)
   await deps.db.updateTable('meeting').set({state: 'open'}).execute()

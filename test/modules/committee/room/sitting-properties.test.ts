@@ -1,6 +1,6 @@
 import test from 'ava'
 import {isRecusalActive} from '#modules/committee/agenda/recusal.ts'
-import {staysAfterChallenge} from '#modules/committee/meeting/procedure.ts'
+import {mayChallengedMemberStay} from '#modules/committee/meeting/procedure.ts'
 import type {Seat} from '#modules/committee/meeting/seat.store.ts'
 import {tallyVote, type Vote} from '#modules/committee/resolution/vote.ts'
 import {calculateRoomQuorum, findPresider, listParticipants} from '#modules/committee/room/sitting.ts'
@@ -65,7 +65,7 @@ const recusalOf = ({id, challenged}: Noted, members: number): RecusalTable => ({
   note: null,
   keepVotesFor: challenged,
   keepVotesOf: challenged === null ? null : members - 1,
-  kept: challenged !== null && staysAfterChallenge(challenged, members - 1) ? 1 : 0,
+  kept: challenged !== null && mayChallengedMemberStay(challenged, members - 1) ? 1 : 0,
   liftedAt: null,
   declaredBy: null,
   recordedAt: '',

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, type Role, translator} from '#core'
 import {fixedDateClock} from '#lib'
-import {forecastReport, runComplianceCheck} from '#modules/compliance'
+import {calculateBreachForecast, runComplianceCheck} from '#modules/compliance'
 import {optionalModules} from '#services/settings'
 import {up} from '../../../../migrations/0156-calendar-duties.ts'
 import type {Client} from '../../../support/app.ts'
@@ -12,8 +12,13 @@ import {
   postAccepted,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
-import {newOffice} from '../../../support/new-office.ts'
-import {energyOfficeName, roundsPath, salaryOffice, submitWithOverrides} from '../../../support/salary/salary.ts'
+import {setUpEmptyInstallation} from '../../../support/new-office.ts'
+import {
+  energyOfficeName,
+  salaryRoundsTestPath,
+  setUpSalaryRoundOffice,
+  submitWithOverrides,
+} from '../../../support/salary/salary.ts'
 
 const planRule = 'annual-plan-approved-in-september'
 
@@ -30,7 +35,7 @@ async function dawns(deps: Deps, day: string): Promise<void> {
 
 /** Sets up an office whose records begin on 15 January 2570 and that performs none of its duties. */
 async function idleOffice(t: ExecutionContext, fields: Record<string, string[]> = {}) {
-  const office = await newOffice(t)
+  const office = await setUpEmptyInstallation(t)
   await office.start(fields)
   const provinceId = (await office.addUnits()).named('จังหวัดยโสธร').id
   await runComplianceCheck(office.deps)
@@ -76,16 +81,19 @@ test('the result for a salary round that was never started links to a form with 
   const {deps, as} = await idleOffice(t)
   await dawns(deps, '2027-10-20')
   const hr = await as('hr-head')
-  await submitWithOverrides(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
+  await submitWithOverrides(hr, `${salaryRoundsTestPath}/tables/new`, {
+    validFrom: '1/10/2560',
+    source: 'ตารางของสำนักงาน',
+  })
   const result = (await resultsOf(deps, 'pay-rise-ordered')).find(({dueOn}) => dueOn === '2027-06-30')
   const {mend} = (await hr.getJson(`/compliance/results/${result?.id}`)).json()
   t.regex((await hr.get(mend.href)).text, /<input[^>]*value="2027-04-01-officials"[^>]* checked/)
-  t.notRegex((await hr.get(`${roundsPath}/new`)).text, /<input[^>]*name="round"[^>]* checked/)
+  t.notRegex((await hr.get(`${salaryRoundsTestPath}/new`)).text, /<input[^>]*name="round"[^>]* checked/)
 })
 
 test('an audit plan that was never started appears in the forecast and on the Today page, and a draft does not change its result', async (t) => {
   const {deps, as} = await idleOffice(t)
-  t.regex(JSON.stringify(await forecastReport(deps, '2027-10-01', {})), new RegExp(planRule))
+  t.regex(JSON.stringify(await calculateBreachForecast(deps, '2027-10-01', {})), new RegExp(planRule))
   t.false(await hasPlanTask(await as('chief-auditor')))
   await dawns(deps, '2027-09-15')
   t.true(await hasPlanTask(await as('chief-auditor')))
@@ -185,7 +193,7 @@ test('a duty over a year overdue stays on the Today page until a later period re
 })
 
 test('a pay rise order for government employees becomes due only after their salary round has been started', async (t) => {
-  const {deps, hr, somebody, confirmTable, begin} = await salaryOffice(t)
+  const {deps, hr, somebody, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await somebody(energyOfficeName, {
     personnelType: 'พนักงานราชการ',
     positionType: null,

@@ -4,22 +4,22 @@ import {fromBufferPromise} from 'yauzl'
 import {modules} from '#app/modules.ts'
 import {transact} from '#core'
 import {readOneRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
-import {forecastReport, loadRuleDeadlines, refreshOfficeLaw, runComplianceCheck} from '#modules/compliance'
-import {ruleKeeperRoles} from '#modules/compliance/abilities.ts'
-import {currentRuleCatalogue, shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {calculateBreachForecast, loadRuleDeadlines, refreshOfficeLaw, runComplianceCheck} from '#modules/compliance'
+import {rolesResponsibleForRules} from '#modules/compliance/abilities.ts'
+import {currentRuleCatalogue, loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {applyRuleChanges} from '#modules/compliance/change/apply.ts'
 import {reopenRuleChange} from '#modules/compliance/change/change.actions.ts'
 import {allowedParameterRange, isInRange, latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
 import {
   buildRuleFromPattern,
-  dateFacts,
   isDatePattern,
-  listRuleRestrictions,
+  listDateFacts,
+  listRuleScopeOptions,
   listTestableFacts,
   rulePatterns,
   subjectSupportsPattern,
 } from '#modules/compliance/change/patterns.ts'
-import {zipOfRules} from '#modules/compliance/change/rule-files.ts'
+import {buildRulesZip} from '#modules/compliance/change/rule-files.ts'
 import {beginCheck} from '#modules/compliance/check.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {runJobs} from '#services/jobs'
@@ -38,7 +38,7 @@ const shorter = {
   title: 'ขาดราชการเกิน 7 วัน',
   titleEn: '',
 }
-const shipped = shippedCatalogue({modules})
+const shipped = loadBuiltInRuleCatalogue({modules})
 
 quick(test)(
   'a parameter change is previewed, applies from its date once approved, and leaves earlier dates unchanged',
@@ -84,7 +84,7 @@ test('only the responsible role can draft a rule change, the drafter cannot appr
   t.is((await officer.get(change)).status, 404)
   t.deepEqual((await model(absenceRulePath, officer)).changes, [])
   t.is((await chief.post(`${change}/proposal`, {route: 'head-of-office'})).status, 422)
-  t.deepEqual(new Set(listRuleSubjects(modules).flatMap(({keeper}) => keeper ?? [])), new Set(ruleKeeperRoles))
+  t.deepEqual(new Set(listRuleSubjects(modules).flatMap(({keeper}) => keeper ?? [])), new Set(rolesResponsibleForRules))
 })
 
 test('invalid values, a second open change and an overlap are rejected; a draft can be corrected and a change revoked', async (t) => {
@@ -180,7 +180,7 @@ test('a rule built from a pattern must pass its test cases, and is then checked,
   t.like((await model(`/compliance/results?rule=${ruleId}`)).items, [
     {outcome: 'due', dueOn: '2027-01-17', rule: {title: within.title}},
   ])
-  t.like(await forecastReport(deps, '2027-01-19'), [{ruleId, breachedOn: '2027-01-18', missed: null}])
+  t.like(await calculateBreachForecast(deps, '2027-01-19'), [{ruleId, breachedOn: '2027-01-18', missed: null}])
   t.true((await hr.get('/search?q=หนังสือทดสอบ')).text.includes(ruleId))
   await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
   t.is(await outcome(ruleId), undefined)
@@ -197,7 +197,7 @@ test('an unreadable rule change, or a rule that throws on a record, does not aff
   const spoil = async (old: string, wrong: string) => {
     deps.officeLaw.changes = stored.map((each) => ({...each, content: each.content.replaceAll(old, wrong)}))
     await runComplianceCheck(deps)
-    await forecastReport(deps, '2027-02-01')
+    await calculateBreachForecast(deps, '2027-02-01')
     return [await outcome(ruleId), await outcome()]
   }
   t.deepEqual(await spoil('"days":12', '"days":1000000000000'), ['undecided', 'breached'])
@@ -218,7 +218,7 @@ test('another province can import exported rule files, and errors name their loc
   await first.approve(await first.save(`${absenceRulePath}/numbers`, shorter))
   t.true((await first.hr.get(`${changes}/rules.zip`)).text.includes(`${absenceRuleId}.cases.json`))
   const zip = await fromBufferPromise(
-    await buffer(zipOfRules([requireCatalogueRule(currentRuleCatalogue(first.deps), absenceRuleId)])),
+    await buffer(buildRulesZip([requireCatalogueRule(currentRuleCatalogue(first.deps), absenceRuleId)])),
   )
   const texts: string[] = []
   for await (const entry of zip.eachEntry()) texts.push(String(await buffer(await zip.openReadStreamPromise(entry))))
@@ -254,13 +254,13 @@ test('every rule template produces a valid rule for every record field that can 
   for (const subject of shipped.subjects.values())
     for (const pattern of rulePatterns.filter((each) => subjectSupportsPattern(subject, each)))
       for (const [at, [fact]] of listTestableFacts(subject, pattern).entries()) {
-        const since = pattern === 'every' ? null : (dateFacts(subject).find(([name]) => name !== fact)?.[0] ?? null)
+        const since = pattern === 'every' ? null : (listDateFacts(subject).find(([name]) => name !== fact)?.[0] ?? null)
         const examples = ['met', 'breached'].map((key, fails) =>
           isDatePattern(pattern)
             ? {key, day: '2027-01-31', laterDay: fails ? '2027-12-01' : '2027-02-01'}
             : {key, value: (pattern === 'at-most') === Boolean(fails) ? 9 : 0},
         )
-        const only = listRuleRestrictions(subject)[at]?.key ?? null
+        const only = listRuleScopeOptions(subject)[at]?.key ?? null
         const {cases, ...meaning} = buildRuleFromPattern(pattern, subject, {
           fact,
           since,

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {deleteResultsOfRecords, runComplianceCheck} from '#modules/compliance'
-import {loadFollowUpMarks} from '#modules/compliance/follow-up/follow-up.store.ts'
-import {findSettlementDate} from '#modules/compliance/follow-up/follow-up.ts'
+import {loadFollowUpStatusLookup} from '#modules/compliance/follow-up/follow-up.store.ts'
+import {findAssignmentCompletionDate} from '#modules/compliance/follow-up/follow-up.ts'
 import {findOfficialOfResult, isSecretResult} from '#modules/compliance/follow-up/record.store.ts'
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../../support/app.ts'
@@ -17,7 +17,7 @@ import {confirmAsSecondPerson} from '../../../support/personnel/comparison.ts'
 import {loadModuleResponsibilities} from '../../../support/personnel/leaving.ts'
 import {findTablesContaining} from '../../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {changedPages, snapshotAllPages} from '../../../support/traces.ts'
+import {describeChangedPages, snapshotAllPages} from '../../../support/traces.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial} from '../support.ts'
 
 const retirement = 'civil-service/retirement-date'
@@ -75,11 +75,11 @@ test('an assigned duty that is not yet overdue stays on the assignee’s Today p
   t.is((await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})).location, path)
   t.true(await isOnToday(officer, path))
   t.false(await isOnToday(head, path))
-  t.is((await loadFollowUpMarks(deps.db, [row], deps.clock.today()))(row).assignee, officer.name)
+  t.is((await loadFollowUpStatusLookup(deps.db, [row], deps.clock.today()))(row).assignee, officer.name)
   await changeOfficial(deps, id, {onProbationSince: null})
   await runComplianceCheck(deps)
   t.false(await isOnToday(officer, path))
-  t.is((await loadFollowUpMarks(deps.db, [row], deps.clock.today()))(row).assignee, null)
+  t.is((await loadFollowUpStatusLookup(deps.db, [row], deps.clock.today()))(row).assignee, null)
   t.like((await read(head, path)).followUp.facts.at(-1), {name: 'settledOn'})
   // A result without a breach can also be assigned, because the forecast may predict a breach.
   await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn, version: '2'})
@@ -93,8 +93,11 @@ quick(test)(
   (t) => {
     const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01', dueOn: null, urgency: 3} as const
     const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01', dueOn: null, urgency: -1} as const
-    t.is(findSettlementDate([met, met, breached]), null)
-    t.is(findSettlementDate([met, {...met, nextOn: '2028-02-01', asOf: '2027-01-20'}, breached]), '2027-01-20')
+    t.is(findAssignmentCompletionDate([met, met, breached]), null)
+    t.is(
+      findAssignmentCompletionDate([met, {...met, nextOn: '2028-02-01', asOf: '2027-01-20'}, breached]),
+      '2027-01-20',
+    )
   },
 )
 
@@ -235,7 +238,7 @@ test('work on a breach in a confidential case is hidden from outsiders and left 
   t.true(await isOnToday(officer, result.href))
   t.is((await head.postJson(`${result.href}/exception`, grounds)).status, 409)
   t.is((await fromPaper(head, result.href)).status, 303)
-  t.deepEqual(changedPages(before, await snapshotAllPages(outsiders, more, before)), [])
+  t.deepEqual(describeChangedPages(before, await snapshotAllPages(outsiders, more, before)), [])
   t.deepEqual((await read(head, `${statement}/print`)).total, total)
   for (const query of ['', `?id=${result.id}`])
     t.false((await both.get(`/audit/findings/from-results${query}`)).text.includes(result.href))

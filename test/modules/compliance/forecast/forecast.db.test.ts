@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type {Deps} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {newId} from '#lib'
-import {forecastReport, runComplianceCheck} from '#modules/compliance'
+import {calculateBreachForecast, runComplianceCheck} from '#modules/compliance'
 import {listRulesOfSubject} from '#modules/compliance/catalogue.ts'
 import {beginCheck} from '#modules/compliance/check.ts'
 import {loadFactsForCheck} from '#modules/compliance/check-steps.ts'
@@ -138,7 +138,7 @@ once(
       return (await listVisibleForecast(deps, reading, today, addDays(today, 90))).some(isSecret)
     }
     t.deepEqual([await secretsKnownTo('hr-head'), await secretsKnownTo('chief-auditor')], [true, false])
-    t.false((await forecastReport(deps, addDays(today, 90))).some(isSecret))
+    t.false((await calculateBreachForecast(deps, addDays(today, 90))).some(isSecret))
   },
 )
 
@@ -158,15 +158,18 @@ once(
   },
 )
 
-once('for every record type, loading a past date’s compliance data in small batches gives the same records as loading it at once', async (t) => {
-  const deps = await seeded(t, exampleProvince)
-  for (const day of [-5, -60, -200].map((days) => addDays(deps.clock.today(), days)))
-    for (const {subject, facts} of listRuleSubjects(deps.modules)) {
-      const all = (await facts(deps, {after: null, limit: 12}, day)).map(({id}) => id)
-      for (const [at, id] of all.entries())
-        t.is((await facts(deps, {after: all[at - 1] ?? null, limit: 1}, day))[0]?.id, id, `${subject.name} ${day}`)
-    }
-})
+once(
+  'for every record type, loading a past date’s compliance data in small batches gives the same records as loading it at once',
+  async (t) => {
+    const deps = await seeded(t, exampleProvince)
+    for (const day of [-5, -60, -200].map((days) => addDays(deps.clock.today(), days)))
+      for (const {subject, facts} of listRuleSubjects(deps.modules)) {
+        const all = (await facts(deps, {after: null, limit: 12}, day)).map(({id}) => id)
+        for (const [at, id] of all.entries())
+          t.is((await facts(deps, {after: all[at - 1] ?? null, limit: 1}, day))[0]?.id, id, `${subject.name} ${day}`)
+      }
+  },
+)
 
 once(
   'for every record type, the data that the forecast projects equals the data loaded for each date, even if an auditor is barred for only a week',
@@ -214,7 +217,7 @@ test('the forecast covers an official who serves for only part of the period, an
       .insertInto('officialStatus')
       .values({id: newId(), officialId, validFrom, status, pending: 1, recordedAt: deps.clock.now()})
       .execute()
-  const found = await forecastReport(deps, '2027-04-01', {asOf: '2027-01-16'})
+  const found = await calculateBreachForecast(deps, '2027-04-01', {asOf: '2027-01-16'})
   t.deepEqual(
     found.map((row) => [row.subjectId, row.breachedOn]),
     [
@@ -273,7 +276,7 @@ test('an interrupted check resumes where it stopped and includes changes made me
   const {deps, treasury, absent, outcome} = await setUpComplianceOffice(t)
   for (let made = 1; made < 260; made++)
     await insertCompliantOfficial(deps, treasury, {absentSince: '2027-01-05', absenceExcused: 0})
-  t.is((await forecastReport(deps, '2027-01-20')).length, 260)
+  t.is((await calculateBreachForecast(deps, '2027-01-20')).length, 260)
   const stop = new AbortController()
   const first = await runComplianceCheck(deps, {full: true, signal: stop.signal, onProgress: () => stop.abort()})
   await changeOfficial(deps, absent, {absentSince: '2026-12-01'})

@@ -12,7 +12,7 @@ import {
   postOfficialCorrection,
   prefilledValues,
 } from '../../../support/personnel/official-form.ts'
-import {alertTexts, readOpenAlerts} from '../../../support/services/alerts.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
 import {absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithoutRule, depsWithToday, insertCompliantOfficial} from '../support.ts'
 
@@ -81,13 +81,13 @@ test('a breach that a new release no longer finds is listed with that cause, and
   const {deps, governor} = await officeInBreach(t)
   await runComplianceCheck(depsWithoutRule(deps, 'civil-service/probation-evaluated'))
   t.regex((await removedFor(governor))[0].cause, /มากับโปรแกรม/)
-  t.deepEqual(await alertTexts(governor), [])
+  t.deepEqual(await readOpenAlertTexts(governor), [])
 })
 
 test('setting a parameter without approval raises an alert', async (t) => {
   const {hr, governor} = await setUpComplianceOffice(t)
   await hr.post(`${probation}/parameters/months`, {value: '8', reason: 'นโยบาย', version: '0'})
-  t.regex(String(await alertTexts(governor)), /จาก 6 เป็น 8 ตั้งแต่ 15 ม.ค. 2570/)
+  t.regex(String(await readOpenAlertTexts(governor)), /จาก 6 เป็น 8 ตั้งแต่ 15 ม.ค. 2570/)
 })
 
 for (const [what, typed, cause, alerts] of [
@@ -129,9 +129,9 @@ test('withdrawing the record of a late action and entering it again with an on-t
   const request = await post('/duties/privacy/requests/new', {...letter, receivedOn: '14/12/2569'})
   await post(`${request}/answer`, {state: 'granted', answer: 'ให้ดู'})
   await post(`${request}/withdrawal`, {reason: 'ผิด'})
-  t.deepEqual(await alertTexts(governor), [])
+  t.deepEqual(await readOpenAlertTexts(governor), [])
   await post(`${request}/answer`, {state: 'granted', answer: 'ให้ดู', answeredOn: '12/1/2570'})
-  t.regex(String(await alertTexts(governor)), /1 รายการ เนื่องจากแก้ไขวันที่/)
+  t.regex(String(await readOpenAlertTexts(governor)), /1 รายการ เนื่องจากแก้ไขวันที่/)
 })
 
 test('the statement lists every breach that a setting change removes from the example province', async (t) => {
@@ -153,7 +153,10 @@ test('the statement lists every breach that a setting change removes from the ex
     const after = await statementFor(governor)
     const count = failed(before) - failed(after)
     t.is(after.removed.length - before.removed.length, count)
-    t.regex(String((await alertTexts(governor))[0]), new RegExp(`เลิกนับรายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติ ${count} รายการ`))
+    t.regex(
+      String((await readOpenAlertTexts(governor))[0]),
+      new RegExp(`เลิกนับรายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติ ${count} รายการ`),
+    )
   }
   t.regex((await governor.get(statementPath)).text, /คือ 15 มกราคม.*ปิดการใช้งานจึงไม่ได้ตรวจ/s)
 })

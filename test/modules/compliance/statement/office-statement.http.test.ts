@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Rule} from '#core/rules'
 import {deleteResultsOfRecords, runComplianceCheck} from '#modules/compliance'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
 import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
 import {runJobs} from '#services/jobs'
@@ -18,7 +18,7 @@ import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {downloadWorkbookAsCsv} from '../../../support/traces.ts'
 import {changeOfficial, depsWithToday} from '../support.ts'
 
@@ -295,7 +295,7 @@ test('the statement proposes the failing units as responsible for each breached 
 test('the statement lists rules that the software enforces apart from other rules, but reports their breaches as breaches of law', async (t) => {
   const {deps, misdateRetirement} = await office(t)
   const modules = [...deps.modules]
-  Object.assign(shippedCatalogue({modules}).rules.get(retirement) as Rule, {
+  Object.assign(loadBuiltInRuleCatalogue({modules}).rules.get(retirement) as Rule, {
     enforced: {th: 'ระบบคำนวณ', en: 'Computed'},
   })
   async function partsWithRule() {
@@ -308,7 +308,7 @@ test('the statement lists rules that the software enforces apart from other rule
 })
 
 test('a personnel order’s compliance results are included in the statement only while the order is signed and not secret', async (t) => {
-  const {deps, hr, official} = await hrDesk(t)
+  const {deps, hr, official} = await setUpPersonnelOrderOffice(t)
   const tallies = async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies
   await runComplianceCheck(deps)
   const before = await tallies()

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {serve} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
-import {releasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
 
 test('the upgrade hides existing matters from the people they mention, and existing handovers keep their first receipt date', async (t) => {
-  const db = await releasedDatabase(t, 2)
+  const db = await openReleasedDatabase(t, 2)
   const matters = await db.selectFrom('matter').selectAll().orderBy('id').execute()
   const closed = matters.filter(({state}) => state === 'closed')
   const [bribe, plain, fromHr] = closed.map(({id}) => id) as [string, string, string]

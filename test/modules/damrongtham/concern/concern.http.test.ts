@@ -5,7 +5,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {linkOffice, referralLetterInput} from '../../../support/damrongtham/links.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
 import {quick} from '../../../support/marks.ts'
 import {person} from '../../../support/people.ts'
@@ -16,7 +16,7 @@ const ours = {end: 'ours', nature: 'complaint', topic: 'ถนน น้ำ แ�
 const toNacc = {...referralLetterInput, what: bribe.what, title: 'เงินสองแสน', outside: 'สำนักงาน ป.ป.ช.'}
 
 async function office(t: ExecutionContext) {
-  const centre = await linkOffice(t)
+  const centre = await setUpReferralOffice(t)
   const {deps, nobody, province, officer} = centre
   const petitions = await setUpPetitionPortals(t, centre)
   const at = (id: string) => ({id, address: `/damrongtham/matters/${id}`})

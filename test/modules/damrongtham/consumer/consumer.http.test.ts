@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {consumerDemo} from '#example/damrongtham/matter-progress.ts'
+import {seedConsumerDisputes} from '#example/damrongtham/matter-progress.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
 import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import type {PetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {centreOffice, villager} from '../../../support/damrongtham/centre.ts'
-import {centreOfficeOnDay, loadCounterDueDates} from '../../../support/damrongtham/counter.ts'
+import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
+import {loadCounterDueDates, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const sheet = {
@@ -24,13 +24,17 @@ const sheet = {
 const invitation = (plannedOn: string) => ({plannedOn, beginsAt: '๙.๓๐', venue: 'ห้องไกล่เกลี่ย'})
 const record = (heldOn: string, result: string) => ({heldOn, result, present: 'สองฝ่าย'})
 
-async function dispute(t: ExecutionContext, entry: Partial<NewMatter> = {}, identity: PetitionerIdentity = villager) {
+async function dispute(
+  t: ExecutionContext,
+  entry: Partial<NewMatter> = {},
+  identity: PetitionerIdentity = samplePetitioner,
+) {
   const office = await centreOffice(t)
   const matter = await office.matter({nature: 'consumer', ...entry}, identity)
   await matter.put({state: 'ours'})
   const at = `${matter.address}/consumer`
   const on = async (today: string) => {
-    const {officer, deps} = await centreOfficeOnDay(t, office, today)
+    const {officer, deps} = await serveCentreOfficeOnDate(t, office, today)
     const send = (step: string, form: object) => officer.postJson(`${at}/${step}`, form)
     return {
       officer,
@@ -137,7 +141,7 @@ test('a settlement awaits notification of the petitioner; mediation statements a
 })
 
 test('the buyer’s name is printed only with consent, each printing is audited, and the name is never stored in a document', async (t) => {
-  const {on, deps} = await dispute(t, {}, {...villager, name: 'บัวลา <b>&'})
+  const {on, deps} = await dispute(t, {}, {...samplePetitioner, name: 'บัวลา <b>&'})
   const {take, paper} = await on('2027-01-15')
   await take('sheet', sheet)
   await take('invitation', invitation('20/1/2570'))
@@ -186,7 +190,7 @@ test('the demo data includes disputes with every outcome', async (t) => {
   for (let count = 0; count < 6; count++) all.push(await matter({nature: 'consumer', receivedOn: '2026-12-01'}))
   for (const {put} of all) await put({state: 'ours'})
   const rows = await deps.db.selectFrom('matter').selectAll().orderBy('number').execute()
-  await bySystem((tx) => consumerDemo(tx, deps, rows))
+  await bySystem((tx) => seedConsumerDisputes(tx, deps, rows))
   const states = await Promise.all(all.map(async ({page}) => (await page()).state))
   t.deepEqual(states, ['checked', 'ours', 'ours', 'ours', 'checked', 'ours'])
 })

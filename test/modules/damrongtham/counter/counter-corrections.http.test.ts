@@ -10,7 +10,7 @@ import {
   postCorrectionJson,
   submitAndConfirm,
 } from '../../../support/damrongtham/centre-corrections.ts'
-import {linkOffice} from '../../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 
 const ofDispute = {
   sheet: {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน'},
@@ -25,7 +25,7 @@ const ofDispute = {
 }
 
 async function dispute(t: ExecutionContext) {
-  const {sorted, officer, deps} = await linkOffice(t)
+  const {sorted, officer, deps} = await setUpReferralOffice(t)
   const matter = await sorted({nature: 'consumer'})
   const at = `${matter.address}/consumer`
   const take = (name: string, fields: CentreFormFields) => submitAndConfirm(t, officer, `${at}/${name}`, fields)
@@ -96,7 +96,7 @@ const ofRequest = {
 }
 
 test('every step of a permit application can be withdrawn, and its dates and numbers can be corrected after it ends', async (t) => {
-  const {officer, deps} = await linkOffice(t)
+  const {officer, deps} = await setUpReferralOffice(t)
   t.deepEqual(Object.keys(ofRequest).sort(), Object.keys(permitSteps).sort())
   const manual = {title: 'ค้าของเก่า', agency: 'ปกครอง', steps: 'ยื่น', papers: 'คำขอ\nแผนที่', days: '15', fee: '0'}
   const request = {

@@ -4,11 +4,11 @@ import {blindIndex, newId} from '#lib'
 import {addMatterNote} from '#modules/damrongtham/matter/matter.actions.ts'
 import {loadPetitioner, matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {runJobs} from '#services/jobs'
-import {receiptHash} from '#services/portal'
+import {hashReceiptCode} from '#services/portal'
 import {createPhraseRedactor} from '#thai'
 import {up as indexOtherPhones} from '../../../../migrations/0108-other-phone.ts'
-import {centreOffice, villager} from '../../../support/damrongtham/centre.ts'
-import {linkOffice} from '../../../support/damrongtham/links.ts'
+import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
+import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {quick} from '../../../support/marks.ts'
 
 const reason = 'โทรแจ้งความคืบหน้า'
@@ -57,11 +57,11 @@ test('a petitioner’s contact details are corrected without being shown, and on
   const {facts} = (await officer.postJson(`${path}/reveal`, {reason})).json()
   t.deepEqual(
     facts.map(({value}: {value: string}) => value),
-    [villager.name, '089-999-0000', null, null],
+    [samplePetitioner.name, '089-999-0000', null, null],
   )
   const found = async (person: unknown) =>
     (await officer.postJson('/damrongtham/matters', {person})).json().items.length
-  t.deepEqual([await found('+66 89 999 0000'), await found(villager.phone)], [1, 0])
+  t.deepEqual([await found('+66 89 999 0000'), await found(samplePetitioner.phone)], [1, 0])
   t.notRegex(await trailOf(deps), /089-999/)
 })
 
@@ -92,7 +92,7 @@ test('a lost receipt code can be replaced, except for an anonymous petitioner', 
   const unnamed = await matter({petitionerKind: 'unnamed'}, null)
   const {code} = (await officer.postJson(`${known.address}/code`, {reason})).json()
   t.not(code, known.code)
-  t.is((await loadPetitioner(deps.db, known.id)).receiptHash, receiptHash(deps.keys, code))
+  t.is((await loadPetitioner(deps.db, known.id)).receiptHash, hashReceiptCode(deps.keys, code))
   t.is((await officer.post(`${unnamed.address}/code`, {reason})).status, 409)
 })
 
@@ -176,7 +176,7 @@ quick(test)('redaction matches phrases literally, including special characters, 
 })
 
 test('redacted text also disappears from the agency’s page', async (t) => {
-  const {head, contact, sorted} = await linkOffice(t)
+  const {head, contact, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const link = await matter.sent({what: 'น้ำเซาะถนนหน้าบ้านนายคำมี ใจเย็น'})
   t.regex((await contact.get(link.address)).text, /คำมี/)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {calculateOfflineReceiptDate} from '#modules/damrongtham/entry/entry.ts'
 import {newReceiptCode} from '#services/portal'
-import {centreOffice, villager} from '../../../support/damrongtham/centre.ts'
+import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
 import {quick} from '../../../support/marks.ts'
 
 const entry = '/damrongtham/matters/new'
@@ -41,7 +41,7 @@ test('all validation errors are shown at once, and nothing is registered', async
 test('a matter that is sent again is registered once, whoever sends it and however late', async (t) => {
   const office = await centreOffice(t)
   const {officer, head, deps} = office
-  const sent = {...least, ...villager, submission: newId(), code: newReceiptCode(), waited: 3 * 86_400}
+  const sent = {...least, ...samplePetitioner, submission: newId(), code: newReceiptCode(), waited: 3 * 86_400}
   const answers = await Promise.all([officer.postJson(entry, sent), officer.postJson(entry, sent)])
   await deps.db.deleteFrom('submission').execute()
   answers.push(await head.postJson(entry, {...sent, topic: 'ไม่มีในรายการแล้ว'}))
@@ -74,8 +74,10 @@ test('looking up a person’s matters is recorded in the audit trail and never r
   for (const typed of [{what: 'น้ำเซาะถนน'}, {place: 'ดอนตาล ป่าไร่', topic: 'ถนน น้ำ และไฟฟ้า'}])
     t.deepEqual(ids((await alike(typed)).similar), [open.id])
   t.deepEqual(await alike({name: 'บัวลา', what: 'ขอกู้เงินกองทุน'}), {same: [], similar: []})
-  t.deepEqual(ids((await officer.postJson('/damrongtham/matters', {person: villager.phone})).json().items), [open.id])
-  t.is((await governor.postJson('/damrongtham/matters', {person: villager.phone})).status, 404)
+  t.deepEqual(ids((await officer.postJson('/damrongtham/matters', {person: samplePetitioner.phone})).json().items), [
+    open.id,
+  ])
+  t.is((await governor.postJson('/damrongtham/matters', {person: samplePetitioner.phone})).status, 404)
   const events = await deps.db.selectFrom('event').selectAll().where('type', 'like', '%found-by-person').execute()
   t.deepEqual(
     events.map(({subjectId}) => subjectId),

@@ -12,7 +12,7 @@ import {quick} from '../../../support/marks.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {isStoredPlain, pdfNamed} from '../../../support/services/stored-files.ts'
+import {buildNamedPdfUpload, isStoredPlain} from '../../../support/services/stored-files.ts'
 
 const visit = {visitedOn: '12/1/2570', place: 'สะพานห้วยบังอี่', visitors: 'นายก้อง\nนางแก้ว', found: 'คอสะพานทรุด <b>'}
 const picture = {field: 'files', name: 'สะพาน.png', bytes: sampleFileBytes.png}
@@ -153,7 +153,7 @@ test('a matter that concerns someone is proposed to a committee as secret, with 
 for (const form of ['concern', 'handover'])
   test(`an agenda item and its attachments become secret when its matter’s ${form} form is submitted`, async (t) => {
     const {deps, officer, secretary, place, address: path} = await offered(t)
-    await secretary.upload(`${await place()}/papers`, {}, pdfNamed('สำนวน.pdf'))
+    await secretary.upload(`${await place()}/papers`, {}, buildNamedPdfUpload('สำนวน.pdf'))
     t.true(await isStoredPlain(deps, 'สำนวน'))
     const fields = {named: 'governor', category: 'corruption', against: 'ผู้ว่าฯ', version: '1'}
     await postAcceptedForm(t, officer, `${path}/${form}`, fields)

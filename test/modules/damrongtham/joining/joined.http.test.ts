@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {linkOffice} from '../../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
 
 const kham = {petitionerKind: 'secret', name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045'}
@@ -9,7 +9,7 @@ const progress = (text: string) => ({what: 'progress', way: 'page', words: text}
 
 /** Sets up two neighbours with one matter each. The first matter has been triaged. */
 async function neighbours(t: ExecutionContext) {
-  const links = await linkOffice(t)
+  const links = await setUpReferralOffice(t)
   const office = {...links, ...(await setUpPetitionPortals(t, links))}
   const a = await office.send(kham)
   const b = await office.send(bun)

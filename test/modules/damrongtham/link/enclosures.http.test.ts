@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
-import {villager} from '../../../support/damrongtham/centre.ts'
+import {samplePetitioner} from '../../../support/damrongtham/centre.ts'
 import {
   listRejectedCorrectionFields,
   postCorrectionJson,
   submitAndConfirm,
 } from '../../../support/damrongtham/centre-corrections.ts'
-import {linkOffice, referralLetterInput} from '../../../support/damrongtham/links.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {jpeg, maker} from '../../../support/files-with-metadata.ts'
 import {quick} from '../../../support/marks.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {withMail} from '../../../support/services/smtp.ts'
+import {startTestMailServer} from '../../../support/services/smtp.ts'
 
 async function withPhoto(t: ExecutionContext, entry: Partial<NewMatter> = {}) {
-  const office = await linkOffice(t)
-  const smtp = await withMail(t, office.deps)
+  const office = await setUpReferralOffice(t)
+  const smtp = await startTestMailServer(t, office.deps)
   const matter = await office.sorted(entry)
   async function attach(name: string, bytes: Uint8Array, to = matter): Promise<string> {
     await office.officer.upload(`${to.address}/noting`, {words: name}, {field: 'files', name, bytes})
@@ -63,7 +63,7 @@ test('enclosures are rejected if they are unreviewed, cannot be sanitised, belon
       ...chosen,
       ...fields,
     })
-  t.deepEqual((await wrong({filesChecked: '', title: '', enclosures: `คำร้องของ${villager.name}`})).sort(), [
+  t.deepEqual((await wrong({filesChecked: '', title: '', enclosures: `คำร้องของ${samplePetitioner.name}`})).sort(), [
     'enclosures',
     'filesChecked',
     'title',

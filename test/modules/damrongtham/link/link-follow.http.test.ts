@@ -5,13 +5,13 @@ import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {runJobs} from '#services/jobs'
 import {dayOfReceipt} from '#services/portal/office-hours.ts'
 import {addDays, buildHolidayCalendar, daysBetween} from '#thai'
-import {linkOffice, referralLetterInput} from '../../../support/damrongtham/links.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {quick} from '../../../support/marks.ts'
 
 const labels = {words: 'เป็นที่สาธารณประโยชน์'}
 
 test('an agency’s answer is due 15 days after receipt, including holidays', async (t) => {
-  const {contact, on, sorted} = await linkOffice(t)
+  const {contact, on, sorted} = await setUpReferralOffice(t)
   const saturdayNight = dayOfReceipt('2027-01-09', '20:00', '16:30', buildHolidayCalendar([], [2027]))
   for (const [receivedOn, dueOn] of [
     ['2026-12-22', '2027-01-06'],
@@ -26,7 +26,7 @@ test('an agency’s answer is due 15 days after receipt, including holidays', as
 })
 
 test('an unacknowledged referral counts as received after 7 days, and only a receipt recorded from paper sets a later date', async (t) => {
-  const {deps, officer, contact, on, sorted} = await linkOffice(t)
+  const {deps, officer, contact, on, sorted} = await setUpReferralOffice(t)
   const one = await (await sorted()).sent()
   const other = await (await sorted()).sent()
   const overdue = async () => (await officer.getJson('/damrongtham/links?show=overdue')).json().rows.length
@@ -44,7 +44,7 @@ test('an unacknowledged referral counts as received after 7 days, and only a rec
 })
 
 test('an agency that does not answer a referral gets exactly one reminder on each of the three scheduled dates', async (t) => {
-  const {contact, on, night, sorted} = await linkOffice(t)
+  const {contact, on, night, sorted} = await setUpReferralOffice(t)
   on('2027-01-11')
   const link = await (await sorted()).sent()
   for (const day of ['02-09', '02-10', '02-10', '02-24', '02-25', '03-03', '03-04', '06-01']) await night(`2027-${day}`)
@@ -57,7 +57,7 @@ test('an agency that does not answer a referral gets exactly one reminder on eac
 })
 
 test('reminders missed while the server was down are issued afterwards, and an agency’s progress report restarts the reminder schedule', async (t) => {
-  const {contact, night, sorted} = await linkOffice(t)
+  const {contact, night, sorted} = await setUpReferralOffice(t)
   const link = await (await sorted()).sent()
   const answered = await (await sorted()).sent()
   await answered.act(contact, 'answer', labels)
@@ -84,7 +84,7 @@ quick(test)('each reminder follows the previous one by its configured interval',
 })
 
 test('an agency that returns a referral can name the right agency, and the centre forwards it in one step', async (t) => {
-  const {officer, contact, district, land, linkAt, sorted} = await linkOffice(t)
+  const {officer, contact, district, land, linkAt, sorted} = await setUpReferralOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.sent()
   t.is((await link.send(contact, 'not-ours', {...labels, agencyId: district})).status, 422)
@@ -101,7 +101,7 @@ test('an agency that returns a referral can name the right agency, and the centr
 })
 
 test('a petition referred to two agencies gets the status "checked" only when each referral has an accepted answer or has been ended', async (t) => {
-  const {officer, district, land, sorted} = await linkOffice(t)
+  const {officer, district, land, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const one = await matter.sent()
   const other = await matter.sent({agencyId: land})
@@ -114,7 +114,7 @@ test('a petition referred to two agencies gets the status "checked" only when ea
 })
 
 test('withdrawing a matter ends its signed and unsigned referrals, and reopening returns it to the centre', async (t) => {
-  const {officer, contact, district, land, night, sorted} = await linkOffice(t)
+  const {officer, contact, district, land, night, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const sent = await matter.sent()
   const proposed = await matter.proposed({agencyId: land})
@@ -133,7 +133,7 @@ test('withdrawing a matter ends its signed and unsigned referrals, and reopening
 })
 
 test('merging a petition moves its referrals to the main petition, and ends a referral that would go to the same agency twice', async (t) => {
-  const {district, land, sorted} = await linkOffice(t)
+  const {district, land, sorted} = await setUpReferralOffice(t)
   const leading = await sorted()
   const joined = await sorted()
   await leading.sent()
@@ -153,7 +153,7 @@ test('merging a petition moves its referrals to the main petition, and ends a re
 })
 
 test('a referral letter’s content is hidden everywhere once its petition is handed over to HR', async (t) => {
-  const {deps, officer, head, chief, governor, contact, land, sorted} = await linkOffice(t)
+  const {deps, officer, head, chief, governor, contact, land, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const link = await matter.sent()
   await link.act(contact, 'progress', labels)
@@ -178,7 +178,7 @@ test('a referral letter’s content is hidden everywhere once its petition is ha
 })
 
 test('open referrals move to a merged agency’s successor, and return to the centre if the agency is closed', async (t) => {
-  const {as, named, bySystem, district, land, night, sorted} = await linkOffice(t)
+  const {as, named, bySystem, district, land, night, sorted} = await setUpReferralOffice(t)
   const heir = named('ที่ทำการปกครองอำเภอดงหลวง').id
   const one = await sorted()
   const other = await sorted()
@@ -204,7 +204,7 @@ test('open referrals move to a merged agency’s successor, and return to the ce
 })
 
 test('redacting a third party in a matter also covers its referrals and answers', async (t) => {
-  const {deps, head, contact, land, sorted} = await linkOffice(t)
+  const {deps, head, contact, land, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const what = 'นายสมพร กั้นทาง <b>'
   const sent = await matter.sent({what})

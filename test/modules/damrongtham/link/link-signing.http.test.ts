@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
-import {linkApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
-import {linkOffice, referralLetterInput} from '../../../support/damrongtham/links.ts'
-import {letterRewordingSteps} from '../../../support/damrongtham/rewording.ts'
-import {pdfNamed} from '../../../support/services/stored-files.ts'
+import {referralApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
+import {createLetterEditingActions} from '../../../support/damrongtham/rewording.ts'
+import {buildNamedPdfUpload} from '../../../support/services/stored-files.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
-import {printedText, reword} from '../../../support/services/wording.ts'
+import {printedText, submitEditedWording} from '../../../support/services/wording.ts'
 
-const scan = pdfNamed('signed.pdf', 'scan')
+const scan = buildNamedPdfUpload('signed.pdf', 'scan')
 
 async function signedByPen(t: ExecutionContext, fields: Record<string, string> = {}) {
-  const office = await linkOffice(t)
+  const office = await setUpReferralOffice(t)
   const matter = await office.sorted({mayShare: 1})
   const link = await matter.proposed()
   const {id, version} = await link.paper()
@@ -24,7 +24,7 @@ async function signedByPen(t: ExecutionContext, fields: Record<string, string> =
 }
 
 test('a referral’s printed memorandum has the draft’s code in its footer, and shows the subject and addressee until the petition is handed over to HR', async (t) => {
-  const {sorted, chief} = await linkOffice(t)
+  const {sorted, chief} = await setUpReferralOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.proposed()
   const print = `/decisions/${(await link.paper()).id}/print`
@@ -40,9 +40,9 @@ test('a referral’s printed memorandum has the draft’s code in its footer, an
 })
 
 test('an approval request from an earlier release keeps the draft’s code in its body, and a letter changed since submission cannot be signed', async (t) => {
-  const {deps, sorted, chief} = await linkOffice(t)
+  const {deps, sorted, chief} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed()
-  const earlier = await linkApprovalKind.draw(deps.db, link.id, {letterWording: ''})
+  const earlier = await referralApprovalKind.draw(deps.db, link.id, {letterWording: ''})
   t.regex(earlier?.document.opening ?? '', /ที่เสนอมาพร้อมนี้ \(รหัสร่าง \w{12}\)$/)
   const {id, version} = await link.paper()
   await deps.db.updateTable('link').set({what: 'ข้อความอื่น'}).execute()
@@ -52,7 +52,7 @@ test('an approval request from an earlier release keeps the draft’s code in it
 })
 
 test('a draft is shown as returned only after its signer has sent it back', async (t) => {
-  const {sorted, officer, district} = await linkOffice(t)
+  const {sorted, officer, district} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed({asDraft: 'on'})
   const labels = async () => [
     (await link.page()).badge.label,
@@ -71,7 +71,7 @@ test('letters and reminders take the number from the correspondence registry, an
   const onScreen = await (await sorted()).sent()
   const before = await onScreen.row()
   t.is(before.number, 1)
-  const {linkOn} = letterRewordingSteps(t, officer, governor)
+  const {linkOn} = createLetterEditingActions(t, officer, governor)
   const record = async (page: string, number: string, signedOn: string) =>
     officer.upload(
       await linkOn(page, '/originals/'),
@@ -122,7 +122,7 @@ test('the scan on an approval request opens only for the officer who has reveale
 test('a note of the signer’s handwritten changes is readable only by a user who has unlocked the petitioner’s identity, and survives a correction', async (t) => {
   const {matter, link, officer, head, governor, contact} = await signedByPen(t, {signerChanges: 'เติมชื่อนางบัวลา ผาสุข'})
   const print = `${link.address}/print`
-  const form = await letterRewordingSteps(t, officer, governor).linkOn(print, '/originals/')
+  const form = await createLetterEditingActions(t, officer, governor).linkOn(print, '/originals/')
   const showsChanges = async (who = officer) =>
     (await Promise.all([who.get(print), who.get(form), who.getJson(form)])).map(({text}) => text.includes('เติมชื่อ'))
   const correct = (version: string, fields = {}) => officer.upload(form, {version, reason: 'สแกนใหม่', ...fields}, scan)
@@ -141,10 +141,11 @@ test('a note of the signer’s handwritten changes is readable only by a user wh
 })
 
 test('edited wording is rejected if it contains the petitioner’s first name, unless a different surname follows', async (t) => {
-  const {sorted, officer, governor} = await linkOffice(t)
+  const {sorted, officer, governor} = await setUpReferralOffice(t)
   const link = await (await sorted({mayShare: 1})).proposed({asDraft: 'on'})
-  const editor = await letterRewordingSteps(t, officer, governor).linkOn(link.address, 'service-link/')
-  const add = async (words: string) => (await reword(officer, editor, (text) => `${text}\nติดต่อ${words}`)).status
+  const editor = await createLetterEditingActions(t, officer, governor).linkOn(link.address, 'service-link/')
+  const add = async (words: string) =>
+    (await submitEditedWording(officer, editor, (text) => `${text}\nติดต่อ${words}`)).status
   for (const words of ['นางบัวลา', 'คุณบัวลาโดยตรง', 'นาง บัวลา ได้ทุกวัน', 'นางบัวลา\nขอบคุณ', 'นางบัวลา ผาสุข'])
     t.is(await add(words), 422, words)
   for (const words of ['นางบัวลา ใจดี', 'นางบัวลาวัลย์ ใจดี ได้ทุกวัน']) t.is(await add(words), 303, words)
@@ -172,7 +173,7 @@ test('a comment from paper is stored and shown without the name of the petitione
 })
 
 test('redaction of an on-screen comment does not reveal to its signer which name is the petitioner’s', async (t) => {
-  const {sorted, officer, chief} = await linkOffice(t)
+  const {sorted, officer, chief} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed()
   const page = `/decisions/${(await link.paper()).id}`
   t.regex((await chief.get(page)).text, /โปรดอย่าระบุชื่อ/)
@@ -186,7 +187,7 @@ test('redaction of an on-screen comment does not reveal to its signer which name
 })
 
 test('the reason for a recall is recorded in the audit trail without the petitioner’s name', async (t) => {
-  const {sorted, officer} = await linkOffice(t)
+  const {sorted, officer} = await setUpReferralOffice(t)
   const {id, version} = await (await (await sorted()).proposed()).paper()
   await officer.post(`/decisions/${id}/recall`, {version: String(version), reason: 'นางบัวลา ผาสุข ขอแก้ไข'})
   t.regex((await officer.getJson(`/decisions/${id}`)).text, /นาง\[ปกปิด\] ขอแก้ไข/)

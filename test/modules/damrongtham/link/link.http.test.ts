@@ -1,11 +1,11 @@
 import test from 'ava'
 import {transact} from '#core'
-import {recordLinkAct} from '#modules/damrongtham/link/entry.actions.ts'
-import {linkEntryFields} from '#modules/damrongtham/link/link.fields.ts'
+import {recordReferralEntry} from '#modules/damrongtham/link/entry.actions.ts'
+import {referralEntryFields} from '#modules/damrongtham/link/link.fields.ts'
 import {parseFields} from '#web'
 import type {Client} from '../../../support/app.ts'
-import {villager} from '../../../support/damrongtham/centre.ts'
-import {linkOffice, referralLetterInput} from '../../../support/damrongtham/links.ts'
+import {samplePetitioner} from '../../../support/damrongtham/centre.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {person} from '../../../support/people.ts'
 import {listUnlabelledEventFields} from '../../../support/readable.ts'
@@ -16,7 +16,7 @@ const labels = {words: 'ซ่อมถนนแล้ว'}
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
 test('a matter goes to the district, and its answer is checked, sent back and accepted', async (t) => {
-  const {deps, officer, chief, contact, district, sorted} = await linkOffice(t)
+  const {deps, officer, chief, contact, district, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const link = await matter.proposed()
   t.deepEqual(await matter.stands(), ['ours', null])
@@ -57,7 +57,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
 })
 
 test('letters are numbered on signing, without gaps or duplicates, and numbering restarts each year', async (t) => {
-  const {officer, chief, on, sorted} = await linkOffice(t)
+  const {officer, chief, on, sorted} = await setUpReferralOffice(t)
   const all = []
   for (let count = 0; count < 6; count += 1) all.push(await (await sorted()).proposed())
   const [givenUp, late, ...others] = all
@@ -73,7 +73,7 @@ test('letters are numbered on signing, without gaps or duplicates, and numbering
 })
 
 test('a returned letter is corrected, and a colleague records its signature from paper', async (t) => {
-  const {deps, head, officer, land, on, sorted} = await linkOffice(t)
+  const {deps, head, officer, land, on, sorted} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed()
   await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
   t.like(await link.page(), {state: 'returned', notice: {text: 'ควรส่งที่ดิน'}})
@@ -97,7 +97,7 @@ test('a returned letter is corrected, and a colleague records its signature from
 })
 
 test('an agency can open only its own referrals, and neither the matter nor the history', async (t) => {
-  const {as, contact, governor, district, land, sorted} = await linkOffice(t)
+  const {as, contact, governor, district, land, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const link = await matter.sent()
   const others = [
@@ -116,7 +116,7 @@ test('an agency can open only its own referrals, and neither the matter nor the 
 })
 
 test('the informant is named only to the agency and only with consent, and is not stored in plain text', async (t) => {
-  const {deps, officer, governor, head, contact, on, sorted} = await linkOffice(t)
+  const {deps, officer, governor, head, contact, on, sorted} = await setUpReferralOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.sent()
   const reads = async (who: Client) => {
@@ -140,7 +140,7 @@ test('the informant is named only to the agency and only with consent, and is no
 })
 
 test('without consent, only the head of the centre can disclose an informant’s name to an agency, with a reason, and never for a secret informant', async (t) => {
-  const {head, officer, contact, sorted} = await linkOffice(t)
+  const {head, officer, contact, sorted} = await setUpReferralOffice(t)
   const needed = {needed: 'ต้องรังวัดที่ดินของผู้ร้อง'}
   const one = await sorted()
   const other = await sorted()
@@ -151,7 +151,7 @@ test('without consent, only the head of the centre can disclose an informant’s
   t.is((await blank.page(contact)).informant, null)
   t.is((await blank.send(officer, 'disclosed', labels)).status, 403)
   await blank.act(head, 'disclosed', labels)
-  t.like(await blank.page(contact), {informant: [{value: villager.name}], entries: {length: 0}})
+  t.like(await blank.page(contact), {informant: [{value: samplePetitioner.name}], entries: {length: 0}})
   t.is((await secret.write(needed, head)).status, 422)
   const kept = await secret.sent()
   t.notRegex((await contact.get(`${kept.address}/print`)).text, /บัวลา/)
@@ -159,7 +159,7 @@ test('without consent, only the head of the centre can disclose an informant’s
 })
 
 test('a referral is worded as a request to the seven bodies outside the governor’s authority, and as an order to all others', async (t) => {
-  const {officer, sorted} = await linkOffice(t)
+  const {officer, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const exempt = [
     'สำนักพระราชวัง',
@@ -177,7 +177,7 @@ test('a referral is worded as a request to the seven bodies outside the governor
 })
 
 test('all errors in a referral or a report are shown at once, and a conflicting submission keeps its input', async (t) => {
-  const {officer, contact, matter: unsorted, district, sorted} = await linkOffice(t)
+  const {officer, contact, matter: unsorted, district, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const wrong = await matter.write({agencyId: '', title: '', what: 'นาง บัวลา  ผาสุข แจ้งว่า', spot: 'โทร 0810000012'})
   t.deepEqual(fieldsOf(wrong.text), ['agencyId', 'title', 'spot', 'what'])
@@ -196,16 +196,18 @@ test('all errors in a referral or a report are shown at once, and a conflicting 
 })
 
 test('`recordLinkAct` rejects an answer from a user with read-only access to the referral', async (t) => {
-  const {deps, province, sorted} = await linkOffice(t)
+  const {deps, province, sorted} = await setUpReferralOffice(t)
   const {id} = await (await sorted()).sent()
   const {caller} = await person(deps, {roles: ['governor'], unitId: province})
-  const input = parseFields(linkEntryFields, labels)
-  const answering = transact(deps, caller, (tx) => recordLinkAct(tx, deps, {id, name: 'answer', version: null}, input))
+  const input = parseFields(referralEntryFields, labels)
+  const answering = transact(deps, caller, (tx) =>
+    recordReferralEntry(tx, deps, {id, name: 'answer', version: null}, input),
+  )
   t.like(await t.throwsAsync(answering), {kind: 'forbidden'})
 })
 
 test('a read-only user cannot open a referral’s correction form, and an API token cannot search for a petitioner', async (t) => {
-  const {governor, officer, sorted} = await linkOffice(t)
+  const {governor, officer, sorted} = await setUpReferralOffice(t)
   const link = await (await sorted()).sent()
   t.is((await governor.get(`${link.address}/correct`)).status, 403)
   const search = ['/damrongtham/matters', {person: 'บัว'}] as const
@@ -214,13 +216,13 @@ test('a read-only user cannot open a referral’s correction form, and an API to
 })
 
 test('a read-only user cannot open a referral’s answer form', async (t) => {
-  const {governor, contact, sorted} = await linkOffice(t)
+  const {governor, contact, sorted} = await setUpReferralOffice(t)
   const form = `${(await (await sorted()).sent()).address}/answer`
   t.deepEqual([(await contact.get(form)).status, (await governor.get(form)).status], [200, 403])
 })
 
 test('correcting the date of a signature on paper keeps the letter’s number and answer', async (t) => {
-  const {deps, head, contact, on, sorted} = await linkOffice(t)
+  const {deps, head, contact, on, sorted} = await setUpReferralOffice(t)
   const onScreen = await (await sorted()).sent()
   const link = await (await sorted()).proposed()
   on('2027-01-25')

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {centreOffice, villager} from '../../../support/damrongtham/centre.ts'
+import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
 
 test('matters are numbered within their fiscal year, even when registered concurrently', async (t) => {
   const {matter} = await centreOffice(t)
@@ -17,5 +17,5 @@ test('only the centre and its superiors can read a matter, and its petitioner is
   const stored = await Promise.all(
     (['petitioner', 'eventPayload'] as const).map((table) => deps.db.selectFrom(table).selectAll().execute()),
   )
-  t.notRegex(JSON.stringify(stored), new RegExp(`บัวลา|${villager.phone}`))
+  t.notRegex(JSON.stringify(stored), new RegExp(`บัวลา|${samplePetitioner.phone}`))
 })

@@ -7,7 +7,7 @@ import {
   postCorrectionJson,
   submitAndConfirm,
 } from '../../../support/damrongtham/centre-corrections.ts'
-import {linkOffice} from '../../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {readCleanTable} from '../../../support/formats/table-forms.ts'
 import {workbookWithLayouts} from '../../../support/services/sent-tables.ts'
 
@@ -26,7 +26,7 @@ const register = [
 ]
 
 async function movingIn(t: ExecutionContext) {
-  const office = await linkOffice(t)
+  const office = await setUpReferralOffice(t)
   const {officer, deps} = office
   const example = await fetch(`${officer.url}${openMattersImportPath}/example.xlsx`, {
     headers: {cookie: officer.cookie ?? ''},

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Rule} from '#core/rules'
-import {permissionDemo} from '#example/damrongtham/permission.ts'
+import {seedPermitApplications} from '#example/damrongtham/permission.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {manualsPath, permitRequestsPath} from '#modules/damrongtham/permission/permission.ts'
 import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
 import type {TestResponse} from '../../../support/app.ts'
 import {centreOffice} from '../../../support/damrongtham/centre.ts'
-import {centreOfficeOnDay, loadCounterDueDates} from '../../../support/damrongtham/counter.ts'
+import {loadCounterDueDates, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
 
 const manual = {
   title: 'ค้าของเก่า',
@@ -25,7 +25,7 @@ async function counter(t: ExecutionContext) {
   const office = await centreOffice(t)
   const first = (await office.officer.post(`${manualsPath}/new`, manual)).location ?? ''
   const on = async (today: string) => {
-    const {officer, deps} = await centreOfficeOnDay(t, office, today)
+    const {officer, deps} = await serveCentreOfficeOnDate(t, office, today)
     return {
       officer,
       deps,
@@ -164,7 +164,7 @@ test('an application with missing documents can be returned only after the deadl
 
 test('the demo data has open and ended permit applications, and one can be withdrawn', async (t) => {
   const {deps, bySystem, officer} = await centreOffice(t)
-  await bySystem((tx) => permissionDemo(tx, deps))
+  await bySystem((tx) => seedPermitApplications(tx, deps))
   const listed = async (query = '') => (await officer.getJson(permitRequestsPath + query)).json().items
   const [latest, ...others] = await listed()
   t.deepEqual(

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {formatCellAsText, readSheets} from '#lib/sheets'
 import {damrongtham} from '#modules/damrongtham'
-import {linkRuleSubject} from '#modules/damrongtham/link/rule-subject.ts'
+import {referralRuleSubject} from '#modules/damrongtham/link/rule-subject.ts'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {
@@ -11,15 +11,15 @@ import {
   postCorrectionJson,
   submitAndConfirm,
 } from '../../../support/damrongtham/centre-corrections.ts'
-import {consumerDispute} from '../../../support/damrongtham/duties.ts'
-import {linkOffice} from '../../../support/damrongtham/links.ts'
+import {setUpConsumerDispute} from '../../../support/damrongtham/duties.ts'
+import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 
 const reportPath = (month: string, end = '') => `/damrongtham/reports${end}?month=${month}`
 const handover = {category: 'duty', against: 'เจ้าหน้าที่'}
 const triage = {end: 'ours', nature: 'complaint', topic: 'หนี้สิน'}
 
 async function setUpCentre(t: ExecutionContext) {
-  const office = await linkOffice(t)
+  const office = await setUpReferralOffice(t)
   const {head} = office
   return {
     ...office,
@@ -51,7 +51,7 @@ test('monthly reports place an agency’s answer, its correction and its rejecti
 })
 
 test('monthly reports place a consumer settlement and its breach in the months when they happened, not when they were entered', async (t) => {
-  const {on, take, head} = await consumerDispute(t, 'agreed')
+  const {on, take, head} = await setUpConsumerDispute(t, 'agreed')
   on('2027-03-05')
   await take('agreement', {settledOn: '2027-01-07', terms: 'คืนเงิน'})
   await take('unsettled', {unsettledKnownOn: '2027-02-07', unsettledWhy: 'broken'})
@@ -60,7 +60,7 @@ test('monthly reports place a consumer settlement and its breach in the months w
 })
 
 test('a mediation invitation and a further referral are stored with their actual dates', async (t) => {
-  const {deps, on, take, matter, land} = await consumerDispute(t, 'again')
+  const {deps, on, take, matter, land} = await setUpConsumerDispute(t, 'again')
   await take('invitation', {invitedOn: '2027-01-08', plannedOn: '2027-01-20', beginsAt: '9.30', venue: 'ศูนย์'})
   t.like(await deps.db.selectFrom('mediation').select('invitedOn').where('round', '=', 2).execute(), [
     {invitedOn: '2027-01-08'},
@@ -91,7 +91,7 @@ test('a reminder issued after the date of an answer that was recorded late does 
   const link = await (await receive()).sent()
   await night('2027-02-14')
   const listReminders = async () =>
-    (await linkRuleSubject.facts(deps, {ids: [link.id]}))[0]?.occurrences?.['interior/silent-agency-reminded']
+    (await referralRuleSubject.facts(deps, {ids: [link.id]}))[0]?.occurrences?.['interior/silent-agency-reminded']
   t.like(await listReminders(), [{facts: {doneOn: '2027-02-14'}}])
   await act(link, 'answer', {onDay: '2027-01-28', words: 'ซ่อมแล้ว'})
   t.deepEqual(await listReminders(), [])

@@ -3,10 +3,10 @@ import {formatCellAsText, readSheets} from '#lib/sheets'
 import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
 import {submitAndConfirm} from '../../../support/damrongtham/centre-corrections.ts'
-import {linkOffice} from '../../../support/damrongtham/links.ts'
+import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {person} from '../../../support/people.ts'
-import {releasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
 const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`
@@ -15,7 +15,7 @@ const sheetOf = async (who: Client, path: string) =>
 
 /** Sets up a centre that received two matters in December. */
 async function office(t: ExecutionContext) {
-  const all = await linkOffice(t)
+  const all = await setUpReferralOffice(t)
   const {officer, matter} = all
   const first = await matter({receivedOn: '2026-12-01', topic: 'ป่าไม้'})
   await matter({receivedOn: '2026-12-20'})
@@ -122,7 +122,7 @@ test('a past month with no recorded report says that its figures are as of today
 })
 
 test('each reminder has its own number from the register, and stays as it was issued', async (t) => {
-  const {deps, contact, as, night, sorted} = await linkOffice(t)
+  const {deps, contact, as, night, sorted} = await setUpReferralOffice(t)
   const link = await (await sorted()).sent()
   await night('2027-03-02')
   await night('2027-03-02')
@@ -146,7 +146,7 @@ test('each reminder has its own number from the register, and stays as it was is
 })
 
 test('reminders from before the upgrade are archived without a number and marked as generated later', async (t) => {
-  const deps = await upgradeTestDatabase(await releasedDatabase(t, 2))
+  const deps = await upgradeTestDatabase(await openReleasedDatabase(t, 2))
   const {db} = deps
   const reminders = await db.selectFrom('linkEntry').selectAll().where('kind', '=', 'reminder').execute()
   const kept = await db.selectFrom('issuedPaper').selectAll().where('kind', '=', 'link-reminder').execute()

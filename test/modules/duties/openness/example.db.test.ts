@@ -1,16 +1,16 @@
 import test from 'ava'
 import {translator} from '#core'
 import {findRootUnitId} from '#modules/compliance'
-import {opennessFacts} from '#modules/duties/openness/index.ts'
+import {loadOpennessComplianceFacts} from '#modules/duties/openness/index.ts'
 import {listPmqaIndicators} from '#modules/duties/pmqa/pmqa.page.ts'
 import {loadPmqaYearAndPrevious} from '#modules/duties/pmqa/pmqa.store.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
-import {readLivePageLines} from '../../../support/services/live.ts'
+import {readGeneratedReportLines} from '../../../support/services/live.ts'
 
 test('the example province has published all of last year’s items, and its audit results name no agency', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const province = (await findRootUnitId(deps.db)) ?? ''
-  t.deepEqual(await opennessFacts(deps.db, province, 2569), {
+  t.deepEqual(await loadOpennessComplianceFacts(deps.db, province, 2569), {
     disclosureClosesOn: '2026-04-30',
     disclosureItemsUnpublished: 0,
     giftReportPublishedOn: '2026-04-20',
@@ -18,7 +18,7 @@ test('the example province has published all of last year’s items, and its aud
   const rows = await deps.db.selectFrom('disclosure').select('pages').where('url', 'is', null).execute()
   const produced = rows.flatMap(({pages}) => JSON.parse(pages))
   for (const page of ['development-plan', 'corruption-risks']) t.true(produced.includes(page), page)
-  const results = String(await readLivePageLines({deps, province}, 'audit-results', 2569))
+  const results = String(await readGeneratedReportLines({deps, province}, 'audit-results', 2569))
   t.regex(results, /ข้อตรวจพบที่แจ้งหน่วยรับตรวจระหว่างปี \| [1-9]/)
   t.notRegex(results, /สำนักงาน|ที่ทำการ/)
 })

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {opennessFacts} from '#modules/duties/openness/index.ts'
+import {loadOpennessComplianceFacts} from '#modules/duties/openness/index.ts'
 import {serve, type TestResponse} from '../../../support/app.ts'
-import {dutyOffice} from '../../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../../support/duties/duties.ts'
 import {
-  addMeasure,
+  addAntiCorruptionMeasure,
   initiallyReadyItemCodes,
   postDisclosureLink,
   publishReadyDisclosures,
@@ -14,7 +14,7 @@ import {countQueries} from '../../../support/queries.ts'
 const refusedAt = (answer: TestResponse) => Object.keys(answer.json().error?.fields ?? {})
 
 async function opened(t: ExecutionContext, items?: object[]) {
-  const office = await dutyOffice(t)
+  const office = await setUpYearlyDutiesOffice(t)
   if (items) office.list('openness', 2570, items)
   const year = await office.year('openness')
   const {hr, deps, province} = office
@@ -26,7 +26,7 @@ async function opened(t: ExecutionContext, items?: object[]) {
     const {otherWays} = (await hr.getJson((await year.item(code)).address)).json()
     return otherWays.find(({name}: {name: string}) => name === 'openness-withdrawal').href
   }
-  return {...office, open: year, publish, withdrawal, facts: () => opennessFacts(deps.db, province, 2570)}
+  return {...office, open: year, publish, withdrawal, facts: () => loadOpennessComplianceFacts(deps.db, province, 2570)}
 }
 
 test('all ready items are published in one step, and anyone can read them', async (t) => {
@@ -58,10 +58,10 @@ test('all ready items are published in one step, and anyone can read them', asyn
 
 test('the public sees a stored snapshot until a new version replaces it at the same URL', async (t) => {
   const {hr, nobody, open, publish} = await opened(t)
-  await addMeasure(hr, {title: '<b>มาตรการแรก</b>'})
+  await addAntiCorruptionMeasure(hr, {title: '<b>มาตรการแรก</b>'})
   const stale = await open.item('O23')
   t.like((await publish('O23', ['0'])).json(), {state: 'open'}, 'a demand is not ticked')
-  await addMeasure(hr, {title: 'มาตรการที่สอง'})
+  await addAntiCorruptionMeasure(hr, {title: 'มาตรการที่สอง'})
   const first = (await nobody.get('/open/2570/O23')).text
   t.true(first.includes('&lt;b&gt;มาตรการแรก') && !first.includes('มาตรการที่สอง'))
   t.is((await hr.postJson(`${stale.address}/disclosure/pages`, {version: stale.version})).status, 409)
@@ -76,13 +76,13 @@ test('publishing gets a conflict if the content has changed since the preview', 
   const {hr, nobody, open} = await opened(t)
   const {address: path, version} = await open.item('O23')
   const seenIn = ({text}: TestResponse) => /name="seen" value="([^"]+)"/.exec(text)?.[1] ?? ''
-  await addMeasure(hr)
+  await addAntiCorruptionMeasure(hr)
   const forms = [`${path}/disclosure/pages`, `${open.address}/publication`]
   const send = (form: string, seen: string, items = ['O1', 'O23']) =>
     hr.post(form, {version: `${version}`, seen, items})
   for (const [at, form] of forms.entries()) {
     const seen = seenIn(await hr.get(form))
-    await addMeasure(hr, {title: `มาตรการที่เพิ่ม ${at}`})
+    await addAntiCorruptionMeasure(hr, {title: `มาตรการที่เพิ่ม ${at}`})
     const refused = await send(form, seen)
     t.is(refused.status, 409)
     t.regex(refused.text, new RegExp(`ข้อมูลเปลี่ยนไป.*มาตรการที่เพิ่ม ${at}`, 's'))
@@ -138,24 +138,27 @@ test('compliance rules treat the gift report as published until it is withdrawn 
   t.like(await facts(), {giftReportPublishedOn: '2027-01-15'})
   await hr.postJson(await withdrawal('O20'), {reason: 'ผิดฉบับ'})
   t.like(await facts(), {giftReportPublishedOn: null})
-  t.deepEqual(Object.values(await opennessFacts(deps.db, province, 2569)), [null, null, null])
+  t.deepEqual(Object.values(await loadOpennessComplianceFacts(deps.db, province, 2569)), [null, null, null])
 })
 
-quick(test)('the office can record an assessor’s score, its own explanation and the final score, none of which is public', async (t) => {
-  const {hr, nobody, open} = await opened(t)
-  await publishReadyDisclosures(hr, open.address, ['O1', 'O16'])
-  const score = async (code: string, fields: object) =>
-    hr.postJson(`${(await open.item(code)).address}/disclosure/score`, fields)
-  t.deepEqual(refusedAt(await score('O1', {score: '101', finalScore: 'x'})), ['score', 'finalScore'])
-  await score('O1', {score: '0', remark: 'ไม่พบแผนผัง'})
-  t.is((await score('O1', {score: '50', version: 0})).status, 409)
-  await score('O1', {score: '0', explanation: 'อยู่ในตารางแรก', finalScore: '100', version: 1})
-  await score('O16', {score: '25'})
-  t.regex((await hr.get(open.address)).text, /62\.50/)
-  const [first] = (await hr.getJson(`${open.address}/disclosures`)).json().items
-  t.like(first, {under: `${hr.url}/open/2570/O1`, score: '0', finalScore: '100'})
-  t.notRegex((await nobody.getJson('/open/2570/O1')).text, /ตารางแรก|score/)
-})
+quick(test)(
+  'the office can record an assessor’s score, its own explanation and the final score, none of which is public',
+  async (t) => {
+    const {hr, nobody, open} = await opened(t)
+    await publishReadyDisclosures(hr, open.address, ['O1', 'O16'])
+    const score = async (code: string, fields: object) =>
+      hr.postJson(`${(await open.item(code)).address}/disclosure/score`, fields)
+    t.deepEqual(refusedAt(await score('O1', {score: '101', finalScore: 'x'})), ['score', 'finalScore'])
+    await score('O1', {score: '0', remark: 'ไม่พบแผนผัง'})
+    t.is((await score('O1', {score: '50', version: 0})).status, 409)
+    await score('O1', {score: '0', explanation: 'อยู่ในตารางแรก', finalScore: '100', version: 1})
+    await score('O16', {score: '25'})
+    t.regex((await hr.get(open.address)).text, /62\.50/)
+    const [first] = (await hr.getJson(`${open.address}/disclosures`)).json().items
+    t.like(first, {under: `${hr.url}/open/2570/O1`, score: '0', finalScore: '100'})
+    t.notRegex((await nobody.getJson('/open/2570/O1')).text, /ตารางแรก|score/)
+  },
+)
 
 test('the query count does not grow with the number of published items', async (t) => {
   const {hr, open, deps} = await opened(t)

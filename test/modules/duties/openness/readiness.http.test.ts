@@ -1,11 +1,11 @@
 import test from 'ava'
 import {collectLivePages} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
-import {dutyOffice} from '../../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../../support/duties/duties.ts'
 import {publishReadyDisclosures} from '../../../support/duties/openness.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {readLivePageLines, setRecordsBeginDate} from '../../../support/services/live.ts'
+import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 async function readPublication(hr: Client, yearPath: string) {
   const {ready, lacks, incomplete} = (await hr.getJson(`${yearPath}/publication`)).json()
@@ -13,7 +13,7 @@ async function readPublication(hr: Client, yearPath: string) {
 }
 
 test('of all generated pages, an office without records can publish only those that need no records', async (t) => {
-  const office = await dutyOffice(t)
+  const office = await setUpYearlyDutiesOffice(t)
   const {deps, hr, list, year} = office
   const pages = [...collectLivePages(deps).keys()]
   list(
@@ -29,7 +29,7 @@ test('of all generated pages, an office without records can publish only those t
     'structure',
   ])
   t.notRegex(
-    String(await readLivePageLines(office, 'structure', 2570)),
+    String(await readGeneratedReportLines(office, 'structure', 2570)),
     /\| 0/,
     'an empty register is not a staff of zero',
   )
@@ -40,7 +40,7 @@ test('of all generated pages, an office without records can publish only those t
 })
 
 test('an additional generated page without records is omitted from its item, and the form says so', async (t) => {
-  const {hr, nobody, list, year} = await dutyOffice(t)
+  const {hr, nobody, list, year} = await setUpYearlyDutiesOffice(t)
   list('openness', 2570, [
     {code: 'O1', title: 'โครงสร้าง', due: '04-30', page: 'structure', more: {also: [{page: 'gift-report'}]}},
   ])
@@ -71,7 +71,7 @@ test('statistics of two complaints cannot be published, and four complaints are 
 })
 
 test('statistics that an earlier release published without figures cause a warning on the checklist item’s page and the year’s page', async (t) => {
-  const {deps, hr, list, year} = await dutyOffice(t)
+  const {deps, hr, list, year} = await setUpYearlyDutiesOffice(t)
   list('openness', 2570, [{code: 'O18', title: 'สถิติ', due: '04-30', page: 'complaint-statistics', yearsBack: 1}])
   await setRecordsBeginDate(deps, 'records.complaints', '2025-10-01')
   const duty = await year('openness')
@@ -91,7 +91,7 @@ test('statistics that an earlier release published without figures cause a warni
 })
 
 test('the HR report explains an opening headcount that differs from the closing headcount in last year’s published report', async (t) => {
-  const {deps, province, hr, list, year} = await dutyOffice(t)
+  const {deps, province, hr, list, year} = await setUpYearlyDutiesOffice(t)
   const item = {due: '04-30', page: 'hr-report'}
   list('openness', 2570, [
     {...item, code: 'O1', title: 'ปีก่อน', yearsBack: 1},

@@ -7,10 +7,10 @@ import {listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
 import {
   appealRulingInput,
-  decidingOffice,
   offenceInput,
   salaryDeductionInput,
   salaryReductionInput,
+  setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
 
 const atWork = 'ปฏิบัติราชการ'
@@ -19,7 +19,7 @@ const report = {to: 'ministry-subcommittee'}
 const answer = {letter: 'กค 0203/ลับ 4'}
 
 async function dismissed(t: ExecutionContext) {
-  const office = await decidingOffice(t)
+  const office = await setUpDisciplinaryDecisionOffice(t)
   const docket = await office.serious()
   await docket.take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   await docket.take('penalty-served', {way: 'hand'})
@@ -46,7 +46,7 @@ test('a decision must be reported to the legally required body before the docket
 })
 
 test('changing a penalty issues a new order that cancels the old order and restores the salary', async (t) => {
-  const {minor, file, notes, orders} = await decidingOffice(t)
+  const {minor, file, notes, orders} = await setUpDisciplinaryDecisionOffice(t)
   const {take, send, paper, nextSteps} = await minor()
   await take('penalty-ordered', salaryReductionInput)
   await take('reported-up', report)
@@ -87,7 +87,7 @@ test('reporting the decision after an appeal was filed leaves the docket’s sta
 })
 
 test('an appeal deadline that falls on Songkran moves to the next working day, and a later appeal is marked as late', async (t) => {
-  const {minor, deps} = await decidingOffice(t)
+  const {minor, deps} = await setUpDisciplinaryDecisionOffice(t)
   Object.assign(deps.clock, fixedDateClock('2027-03-07'))
   const dockets = [await minor(), await minor()]
   for (const {take} of dockets) await take('penalty-ordered', salaryDeductionInput)
@@ -102,7 +102,7 @@ test('an appeal deadline that falls on Songkran moves to the next working day, a
 })
 
 test('the time to decide an appeal can be extended twice, and a penalty can be increased only at the Civil Service Commission’s request', async (t) => {
-  const {minor} = await decidingOffice(t)
+  const {minor} = await setUpDisciplinaryDecisionOffice(t)
   const {take, send} = await minor()
   await take('penalty-ordered', salaryDeductionInput)
   await take('appealed')
@@ -143,7 +143,7 @@ test('a penalty quashed for procedure is cancelled, and the case is decided anew
 })
 
 test('an official who had already left is not reinstated, and can be tried again within two years of the ruling', async (t) => {
-  const {serious, colleague, deps, file} = await decidingOffice(t)
+  const {serious, colleague, deps, file} = await setUpDisciplinaryDecisionOffice(t)
   const gone = await colleague('ลา ออกแล้ว', [], {status: left})
   const {put, take, send} = await serious('ไล่ออก', gone)
   await put('accused-left', {how: 'resigned'}, '2024-06-01')
@@ -157,7 +157,7 @@ test('an official who had already left is not reinstated, and can be tried again
 })
 
 test('an official whose position has since been filled is reinstated in another position', async (t) => {
-  const {serious, colleague, bySystem, treasury, file} = await decidingOffice(t)
+  const {serious, colleague, bySystem, treasury, file} = await setUpDisciplinaryDecisionOffice(t)
   const post = (number: string) =>
     bySystem((tx) => createPosition(tx, {...positionInput(treasury, {number}), since: null}))
   const [, vacant] = [await post('71'), await post('72')]
@@ -183,7 +183,7 @@ test('a quashed dismissal leaves no gap in the official’s service', async (t) 
 })
 
 test('a salary reduction quashed after a salary increase is added back to the current salary', async (t) => {
-  const {minor, deps, accused, file} = await decidingOffice(t)
+  const {minor, deps, accused, file} = await setUpDisciplinaryDecisionOffice(t)
   const {take} = await minor()
   await take('penalty-ordered', salaryReductionInput)
   Object.assign(deps.clock, fixedDateClock('2027-11-01'))

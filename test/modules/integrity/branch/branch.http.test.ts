@@ -9,15 +9,15 @@ import {
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {addDays} from '#thai'
 import {
-  docketPanelsText,
   listNextStepKinds,
   listOfferedStepKinds,
   provincialPostInput,
-  screeningOffice,
+  setUpComplaintScreeningOffice,
+  stringifyDocketPanels,
 } from '../../../support/audit/triage.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
 
-type Office = Awaited<ReturnType<typeof screeningOffice>>
+type Office = Awaited<ReturnType<typeof setUpComplaintScreeningOffice>>
 
 const text = 'ตามเอกสาร'
 const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1', words: text}
@@ -38,7 +38,7 @@ async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> 
 }
 
 test('a finding by an anti-corruption commission skips screening and inquiry, and a finding of unusual wealth also skips the committee’s resolution', async (t) => {
-  const office = await screeningOffice(t)
+  const office = await setUpComplaintScreeningOffice(t)
   for (const [finder, offence, holds] of [
     ['nacc', 'corruption', 'nacc isSerious isCorruption needsResolution awaitsDecision'],
     ['pacc', 'minor', 'pacc awaitsDecision'],
@@ -53,7 +53,7 @@ test('a finding by an anti-corruption commission skips screening and inquiry, an
 })
 
 test('screening a complaint does not reset the status of an accused whom an anti-corruption commission has already found at fault', async (t) => {
-  const {docket, accused, colleague} = await screeningOffice(t)
+  const {docket, accused, colleague} = await setUpComplaintScreeningOffice(t)
   const {take, page, accusedIds} = await docket({channel: 'nacc'}, [accused, await colleague('ร่วม ด้วยกัน')])
   await take('finding-received', finding, undefined, accusedIds[0])
   await take('screened', {end: 'closed', words: text})
@@ -64,7 +64,7 @@ test('screening a complaint does not reset the status of an accused whom an anti
 })
 
 test('a review of a finding must be requested within thirty days, and no decision is due until it is answered', async (t) => {
-  const office = await screeningOffice(t)
+  const office = await setUpComplaintScreeningOffice(t)
   const found = async (daysAgo: number) => {
     const one = await office.docket({channel: 'nacc', receivedOn: '2026-09-01'})
     await one.take('finding-received', {...finding, onDay: addDays(office.deps.clock.today(), -daysAgo)})
@@ -86,7 +86,7 @@ test('a review of a finding must be requested within thirty days, and no decisio
 })
 
 test('an absence can be treated as a manifest offence, which needs no inquiry, from its sixteenth day if the official never returned', async (t) => {
-  const office = await screeningOffice(t)
+  const office = await setUpComplaintScreeningOffice(t)
   const one = await office.open()
   await one.put('grounds-decided', serious, undefined, one.accusedIds[0])
   const since = (days: number) => addDays(office.deps.clock.today(), 1 - days)
@@ -102,7 +102,7 @@ test('an absence can be treated as a manifest offence, which needs no inquiry, f
 })
 
 test('a minor offence can be treated as manifest, so that it needs no inquiry, only if the accused confesses', async (t) => {
-  const office = await screeningOffice(t)
+  const office = await setUpComplaintScreeningOffice(t)
   const one = await office.open()
   await one.take('grounds-decided', {grounds: 'minor', words: text})
   t.deepEqual(listInvalidFields(await one.send('manifest', {ground: 'sentence', proof: text, words: text})), ['ground'])
@@ -111,7 +111,7 @@ test('a minor offence can be treated as manifest, so that it needs no inquiry, o
 })
 
 test('a minor charge can be upgraded to serious, but cannot be dropped without a decision', async (t) => {
-  const office = await screeningOffice(t)
+  const office = await setUpComplaintScreeningOffice(t)
   const one = await office.open()
   await one.take('grounds-decided', {grounds: 'minor', words: text})
   await one.put('charged', {section: '82 (2)'}, undefined, one.accusedIds[0])
@@ -123,7 +123,7 @@ test('a minor charge can be upgraded to serious, but cannot be dropped without a
 })
 
 test('when the accused transfers elsewhere, the existing committee finishes and the case goes to the new disciplinary authority', async (t) => {
-  const office = await screeningOffice(t)
+  const office = await setUpComplaintScreeningOffice(t)
   const one = await office.open()
   const {put, take, page, accusedIds} = one
   await put('grounds-decided', serious, undefined, accusedIds[0])
@@ -131,7 +131,7 @@ test('when the accused transfers elsewhere, the existing committee finishes and 
   await take('accused-moved', away)
   t.is((await page()).state, 'inquiry')
   t.false(listOfferedStepKinds(await page()).includes('sent-on'))
-  t.regex(docketPanelsText(await page(), 'aside'), /other-governor/)
+  t.regex(stringifyDocketPanels(await page(), 'aside'), /other-governor/)
   const opinions = [{accusedId: accusedIds[0] ?? '', guilt: 'serious', section: null, penalty: null} as const]
   await put('inquiry-reported', {accusedIds, opinions})
   t.is((await page()).state, 'to-send-on')
@@ -143,7 +143,7 @@ test('when the accused transfers elsewhere, the existing committee finishes and 
 })
 
 test('a move under the same disciplinary authority does not change the status, and a mistaken move can be withdrawn', async (t) => {
-  const {open, officer} = await screeningOffice(t)
+  const {open, officer} = await setUpComplaintScreeningOffice(t)
   const {take, page} = await open()
   await take('accused-moved', {...provincialPostInput, post: 'นักวิชาการคลัง'})
   await take('accused-moved', away)
@@ -153,7 +153,7 @@ test('a move under the same disciplinary authority does not change the status, a
 })
 
 test('the death of one accused ends only that person’s case', async (t) => {
-  const {open, accused, colleague} = await screeningOffice(t)
+  const {open, accused, colleague} = await setUpComplaintScreeningOffice(t)
   const {take, page, accusedIds} = await open({}, [accused, await colleague('ร่วม ด้วยกัน')])
   for (const [at, state] of ['investigating', 'accused-died'].entries()) {
     await take('accused-died', {letter: 'มรณบัตร 1', onDay: '1/9/2569'}, undefined, accusedIds[at])
@@ -162,9 +162,9 @@ test('the death of one accused ends only that person’s case', async (t) => {
 })
 
 test('the docket page shows changes from the personnel register until they are recorded in the docket', async (t) => {
-  const {open, deps, accused, province} = await screeningOffice(t)
+  const {open, deps, accused, province} = await setUpComplaintScreeningOffice(t)
   const {page, take} = await open()
-  const top = async () => docketPanelsText(await page(), 'top')
+  const top = async () => stringifyDocketPanels(await page(), 'top')
   t.notRegex(await top(), /ทะเบียนประวัติ/)
   const dated = {officialId: accused.officialId, validFrom: '2026-09-01', pending: 0, recordedAt: deps.clock.now()}
   await deps.db
@@ -183,11 +183,11 @@ test('the docket page shows changes from the personnel register until they are r
 })
 
 test('a resignation appears in the docket once it is drafted, but the docket appears nowhere in the personnel register', async (t) => {
-  const {open, head, accused} = await screeningOffice(t)
+  const {open, head, accused} = await setUpComplaintScreeningOffice(t)
   const {page, reference} = await open()
   const {location} = await head.post('/personnel/orders', {kind: 'resign', subject: 'ลาออก', effectiveOn: '20/2/2570'})
   t.is((await head.post(`${location}/lines`, {officialId: accused.officialId})).status, 303)
-  const top = docketPanelsText(await page(), 'top')
+  const top = stringifyDocketPanels(await page(), 'top')
   t.regex(top, /ขอลาออกจากราชการ มีผลวันที่ 20 ก\.พ\. 2570.*20 ก\.พ\. 2573/)
   t.notRegex(top, /เริ่มสอบสวน/)
   for (const path of [location ?? '', `/personnel/officials/${accused.officialId}`])

@@ -4,8 +4,8 @@ import fc from 'fast-check'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {percentRoundedDown} from '#core/rules'
-import {evaluateByClosures, listRulePeriods, parseSubjectFacts, requireCatalogueRule} from '#core/rules/engine'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {evaluateCompiledRule, listRulePeriods, parseSubjectFacts, requireCatalogueRule} from '#core/rules/engine'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {
   calculateDeadlineTiming,
   type DocketDeadlineName,
@@ -23,7 +23,7 @@ import {shippedCalendar} from '#thai'
 import {testDeps} from '../../../support/app.ts'
 import {type CaseScenario, generateCaseScenario} from '../deadline-scenarios.ts'
 
-const catalogue = shippedCatalogue({modules})
+const catalogue = loadBuiltInRuleCatalogue({modules})
 const calendar = shippedCalendar()
 
 async function shippedLaw(t: ExecutionContext): Promise<DisciplineLaw> {
@@ -97,7 +97,7 @@ function judged(story: CaseScenario, id: string) {
   }[rule.subject.name as 'appeal']()
   const read = parseSubjectFacts(rule.subject, input, asOf)
   assert.ok(read.ok)
-  return evaluateByClosures(rule, listRulePeriods(rule, []), {asOf, calendar, facts: read.facts})
+  return evaluateCompiledRule(rule, listRulePeriods(rule, []), {asOf, calendar, facts: read.facts})
 }
 
 test('a compliance rule is breached if any of its deadlines was missed, and otherwise takes its due date from a pending deadline', async (t) => {

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import type {DocketStepDetails, InquiryMember} from '#modules/integrity/docket/details.ts'
-import {assignDocketDuty} from '#modules/integrity/docket/guard.ts'
+import {assignPersonToDocket} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {calculateDeemedServiceDate} from '#modules/integrity/step/serving.ts'
 import {shippedCalendar} from '#thai'
@@ -171,7 +171,7 @@ test('without a holiday table, an official’s deadline moves past the weekend a
 quick(test)('an absence from 4 January is over 15 days on the 19th', async (t) => {
   const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
   const on = (asOf: string) =>
-    evaluateRule(shippedCatalogue({modules}), 'civil-service/absence-over-15-days', {
+    evaluateRule(loadBuiltInRuleCatalogue({modules}), 'civil-service/absence-over-15-days', {
       asOf,
       facts,
       calendar: shippedCalendar(),
@@ -237,7 +237,7 @@ test('My work lists the user’s own case deadlines, identified only by referenc
   const investigator = await colleague('สืบ สอบสวน')
   const inquiry = await taken()
   const fresh = await docket({receivedOn: '2027-01-14'})
-  await bySystem(async (tx) => assignDocketDuty(tx, await lockDocket(tx, inquiry.id), investigator, 'investigator'))
+  await bySystem(async (tx) => assignPersonToDocket(tx, await lockDocket(tx, inquiry.id), investigator, 'investigator'))
   const work = async (who: Client): Promise<string[]> =>
     (await who.getJson('/'))
       .json()

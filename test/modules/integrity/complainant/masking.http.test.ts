@@ -1,17 +1,13 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {
-  dumpDatabaseJson,
-  namedComplainantInput,
-  officeWithComplaintPortal,
-} from '../../../support/integrity/complaints.ts'
+import {dumpDatabaseJson, namedComplainantInput, setUpComplaintPortal} from '../../../support/integrity/complaints.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
 
 const telling = 'คนเดียวที่นั่งหน้าห้องการเงิน'
 
 test('identifying phrases in an anonymous complaint can be redacted, and the original text is sealed', async (t) => {
-  const {deps, report, head, accused} = await officeWithComplaintPortal(t)
+  const {deps, report, head, accused} = await setUpComplaintPortal(t)
   const {address, visitor, reference} = await report({what: `ฉันเป็น${telling} จึงเห็นซอง`, witnesses: telling})
   await visitor.post('/report/follow/words', {reference, words: `อย่าบอกว่า${telling}`})
   const form = `${address}/complainant/masking`
@@ -26,7 +22,7 @@ test('identifying phrases in an anonymous complaint can be redacted, and the ori
 })
 
 test('the cover sheet contains no text from the complaint', async (t) => {
-  const {report, head} = await officeWithComplaintPortal(t)
+  const {report, head} = await setUpComplaintPortal(t)
   const {address} = await report({against: 'หัวหน้าฝ่าย', witnesses: telling})
   const {status, text} = await head.get(`${address}/cover`)
   t.is(status, 200)
@@ -34,7 +30,7 @@ test('the cover sheet contains no text from the complaint', async (t) => {
 })
 
 test('a complainant’s first name is removed from their text, but a namesake’s is not', async (t) => {
-  const {report, deps} = await officeWithComplaintPortal(t)
+  const {report, deps} = await setUpComplaintPortal(t)
   await report({
     ...namedComplainantInput,
     address: '7 หมู่ 2 บ้านนาทดลอง',
@@ -45,7 +41,7 @@ test('a complainant’s first name is removed from their text, but a namesake’
 })
 
 test('a complainant with a duplicate or merged complaint sees no earlier notifications and no other complainant’s name', async (t) => {
-  const {deps, head, report, bySystem} = await officeWithComplaintPortal(t)
+  const {deps, head, report, bySystem} = await setUpComplaintPortal(t)
   const write = (id: string, step: object) =>
     bySystem(async (tx) => writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), step as never))
   const first = await report(namedComplainantInput)
@@ -64,7 +60,7 @@ test('a complainant with a duplicate or merged complaint sees no earlier notific
 })
 
 test('a complainant cannot read a result that was notified in another docket before the merge', async (t) => {
-  const {deps, report, bySystem} = await officeWithComplaintPortal(t)
+  const {deps, report, bySystem} = await setUpComplaintPortal(t)
   const write = (id: string, step: object) =>
     bySystem(async (tx) => writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), step as never))
   const first = await report(namedComplainantInput)

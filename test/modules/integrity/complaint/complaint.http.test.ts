@@ -6,7 +6,7 @@ import {
   complaintInput,
   dumpDatabaseJson,
   namedComplainantInput,
-  officeWithComplaintPortal,
+  setUpComplaintPortal,
 } from '../../../support/integrity/complaints.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {submitWithReason} from '../../../support/retype.ts'
@@ -24,7 +24,7 @@ const sectionOf = async (who: Client, path: string) =>
   (await who.getJson(path)).json().sections.aside.find(({view}: {view: string}) => view.includes('complainant')).model
 
 test('an officer enters a complaint letter and can work on it, and the complainant is never stored in plain text', async (t) => {
-  const {officer, deps} = await officeWithComplaintPortal(t)
+  const {officer, deps} = await setUpComplaintPortal(t)
   const what = 'ข้าพเจ้า สมศรี  กล้าพูด โทร 0812345678 ถูกขอเงิน'
   const {location} = await officer.upload(entry, {...byPost, what, related: '2569-ABC'}, [
     {field: 'files', name: 'สมศรี.jpg', bytes: jpeg()},
@@ -43,7 +43,7 @@ test('an officer enters a complaint letter and can work on it, and the complaina
 })
 
 test('all errors in a complaint form are shown at once, and nothing is stored', async (t) => {
-  const {officer, accused, deps} = await officeWithComplaintPortal(t)
+  const {officer, accused, deps} = await setUpComplaintPortal(t)
   const wrong = {channel: 'damrongtham', receivedOn: '16/1/2570', accused: 'ไม่มี ตัวตน', what: '', signed: 'no'}
   const fields = ['accused', 'centreOn', 'handedBy', 'letter', 'name', 'phone', 'receivedOn', 'what']
   t.deepEqual(listInvalidFields(await officer.postJson(entry, {...byPost, ...wrong})).sort(), fields)
@@ -58,7 +58,7 @@ test('all errors in a complaint form are shown at once, and nothing is stored', 
 })
 
 test('a user who enters a complaint that concerns them is redirected to the list and cannot open it', async (t) => {
-  const {officer, head, deps} = await officeWithComplaintPortal(t)
+  const {officer, head, deps} = await setUpComplaintPortal(t)
   const own = [
     [officer, {accused: officer.name}],
     [officer, {what: `${officer.name} รู้เห็นด้วย`}],
@@ -72,14 +72,14 @@ test('a user who enters a complaint that concerns them is redirected to the list
 })
 
 test('entering a complaint that came from the Damrongtham centre creates a handover document', async (t) => {
-  const {officer} = await officeWithComplaintPortal(t)
+  const {officer} = await setUpComplaintPortal(t)
   const handed = {channel: 'damrongtham', letter: 'ศดธ. 12/2570', centreOn: '12/1/2570', handedBy: 'นายส่ง มอบดี'}
   const [{paper}] = (await officer.postJson(entry, {...byPost, ...handed})).json().steps
   t.regex((await officer.get(paper)).text, /ศดธ. 12\/2570[\s\S]*12 มกราคม[\s\S]*นายส่ง มอบดี[\s\S]*อุทัย รับเรื่อง/)
 })
 
 test('the receipt shows its code once, and the code opens the complaint’s progress page', async (t) => {
-  const {officer, nobody, deps} = await officeWithComplaintPortal(t)
+  const {officer, nobody, deps} = await setUpComplaintPortal(t)
   const {receipt} = await sectionOf(officer, (await officer.post(entry, byPost)).location ?? '')
   const {text} = await officer.post(receipt)
   const [code = ''] = /(\w{4}-){4}\w{4}/.exec(text) ?? []
@@ -92,7 +92,7 @@ test('the receipt shows its code once, and the code opens the complaint’s prog
 })
 
 test('of the assigned staff, only the identity custodian can reveal who complained, must give a reason, and the head of HR is notified each time', async (t) => {
-  const {officer, head, accused, deps, pass} = await officeWithComplaintPortal(t)
+  const {officer, head, accused, deps, pass} = await setUpComplaintPortal(t)
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ สมศรี')}
   const path = (await officer.upload(entry, byPost, file)).location ?? ''
   const naming = `${path}/complainant/custodian`
@@ -133,7 +133,7 @@ test('of the assigned staff, only the identity custodian can reveal who complain
 })
 
 test('the custodian can replace a named complainant’s lost code, which invalidates all their earlier codes', async (t) => {
-  const {officer, head, nobody} = await officeWithComplaintPortal(t)
+  const {officer, head, nobody} = await setUpComplaintPortal(t)
   const path = (await officer.post(entry, byPost)).location ?? ''
   const codeOf = async () => (await officer.postJson((await sectionOf(officer, path)).receipt)).json().code
   const codes = [await codeOf()]
@@ -152,7 +152,7 @@ test('the custodian can replace a named complainant’s lost code, which invalid
 })
 
 test('a complaint entered from the centre’s letter can be reworded and withdrawn, and keeps its channel', async (t) => {
-  const {deps, officer, head} = await officeWithComplaintPortal(t)
+  const {deps, officer, head} = await setUpComplaintPortal(t)
   const handed = {channel: 'damrongtham', letter: 'ศดธ. 12/2570', centreOn: '12/1/2570', handedBy: 'นายส่ง มอบดี'}
   const address = (await officer.post(entry, {...byPost, ...handed})).location ?? ''
   const what = 'เรียกรับเงินค่าออกใบอนุญาตจากผู้ประกอบการ'

@@ -10,14 +10,14 @@ import {
   readPrefilledFields,
 } from '../../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {chargeInput, inquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {chargeInput, setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {scan} from '../../../support/moving-in/case.ts'
 import {
   appealRulingInput,
-  decidingOffice,
   offenceInput,
   salaryDeductionInput,
   salaryReductionInput,
+  setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../../support/services/disciplinary-decisions.ts'
 
@@ -26,7 +26,7 @@ const dated = {onDay: '15/12/2569', letter: '2101/2569'}
 
 /** An inquiry that was ordered on paper, up to its first meeting. */
 async function underWay(t: ExecutionContext) {
-  const office = await inquiryOffice(t)
+  const office = await setUpDisciplinaryInquiryOffice(t)
   const docket = await office.caseOf()
   await docket.fromPaper('inquiry-ordered', {...office.order, ...dated, accused: docket.accusedIds})
   await docket.take('chair-informed', {onDay: '17/12/2569'})
@@ -63,7 +63,7 @@ test('a grievance that was late because of a mistyped date is on time after the 
 })
 
 test('correcting the date of service updates the appeal deadline that the accused sees and whether the appeal is late', async (t) => {
-  const {minor, officer, accused, deps} = await decidingOffice(t)
+  const {minor, officer, accused, deps} = await setUpDisciplinaryDecisionOffice(t)
   const {take, page} = await minor()
   await take('penalty-ordered', salaryDeductionInput)
   deps.clock.today = () => '2027-02-10'
@@ -91,7 +91,7 @@ test('correcting the date of service updates the appeal deadline that the accuse
 })
 
 test('a typing error in a signed order requires an amending order, and the accused can read both orders', async (t) => {
-  const {minor, officer, accused, deps} = await decidingOffice(t)
+  const {minor, officer, accused, deps} = await setUpDisciplinaryDecisionOffice(t)
   const {take, send, page, address} = await minor()
   await take('penalty-ordered', {...salaryDeductionInput, words: 'มาสาย 9 ครั้ง'})
   const [order] = (await page()).steps
@@ -127,7 +127,7 @@ test('a typing error in a signed order requires an amending order, and the accus
 })
 
 test('correcting a document number also updates the document number register', async (t) => {
-  const {minor, officer, deps, orders} = await decidingOffice(t)
+  const {minor, officer, deps, orders} = await setUpDisciplinaryDecisionOffice(t)
   const signed = await minor()
   await signed.take('discharged', {way: 'warning', words: 'เล็กน้อย', letter: '71/2570'})
   const {renumber} = (await signed.page()).steps[0]
@@ -165,7 +165,7 @@ test('removing a wrongly named accused withdraws their steps and ends the commit
 })
 
 test('a dismissal of the wrong person must be revoked by an order before that person can be removed from the docket', async (t) => {
-  const {serious, officer, file, notes} = await decidingOffice(t)
+  const {serious, officer, file, notes} = await setUpDisciplinaryDecisionOffice(t)
   const {take, send, sign, page, address, accusedIds} = await serious()
   await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   const [order] = (await page()).steps
@@ -185,7 +185,7 @@ test('a dismissal of the wrong person must be revoked by an order before that pe
 })
 
 test('a revocation cannot be signed if it would revoke a step that its document does not list', async (t) => {
-  const {take, send, sign, page} = await (await decidingOffice(t)).minor()
+  const {take, send, sign, page} = await (await setUpDisciplinaryDecisionOffice(t)).minor()
   await take('penalty-ordered', salaryDeductionInput)
   await send('revoked', {step: (await page()).steps[0].id, words: 'ผิดอัตรา'})
   await take('penalty-served', {way: 'hand'})
@@ -193,7 +193,7 @@ test('a revocation cannot be signed if it would revoke a step that its document 
 })
 
 test('revoking the order that cancelled a penalty puts the penalty back in force', async (t) => {
-  const {minor, file, notes} = await decidingOffice(t)
+  const {minor, file, notes} = await setUpDisciplinaryDecisionOffice(t)
   const {take, page, fromPaper} = await minor()
   await take('penalty-ordered', salaryReductionInput)
   const before = [(await file()).salary, await notes()]
@@ -214,7 +214,7 @@ test('revoking a letter to the sub-commission withdraws its agenda proposal', as
 })
 
 test('an order cannot be corrected once a later step has changed the personnel file', async (t) => {
-  const {begun, officer} = await decidingOffice(t)
+  const {begun, officer} = await setUpDisciplinaryDecisionOffice(t)
   const {fromPaper, take, page} = await begun('serious')
   await fromPaper('suspended', {...suspensionInput, ...dated})
   await take('brought-back', {words: 'หมดเหตุ'})
@@ -264,7 +264,7 @@ test('an investigator cannot withdraw a step on which the case officer’s steps
 })
 
 test('the accused can read neither an earlier version of the charge nor a charge that was never served', async (t) => {
-  const {caseOf, officer, accused} = await inquiryOffice(t)
+  const {caseOf, officer, accused} = await setUpDisciplinaryInquiryOffice(t)
   const {take, latest} = await caseOf('minor')
   await take('charged', chargeInput)
   await take('charged', {...chargeInput, words: 'คนขับรถเป็นผู้แจ้ง'})
@@ -278,7 +278,7 @@ test('the accused can read neither an earlier version of the charge nor a charge
 })
 
 test('the date of serving a charge can be corrected in old data, unless the accused’s recorded failure to answer would then precede the deadline', async (t) => {
-  const {caseOf, officer, deps} = await inquiryOffice(t)
+  const {caseOf, officer, deps} = await setUpDisciplinaryInquiryOffice(t)
   const {take, latest} = await caseOf('minor')
   await take('charged', {...chargeInput, onDay: '1/12/2569'})
   await take('charge-served', {way: 'refused', witness: 'นายยาม เฝ้าประตู', onDay: '1/12/2569'})
@@ -334,7 +334,7 @@ test('a referral to the Damrongtham centre can be neither withdrawn nor revoked'
 })
 
 test('destroying a docket keeps a revoked order and the order that revoked it', async (t) => {
-  const {minor, bySystem, deps} = await decidingOffice(t)
+  const {minor, bySystem, deps} = await setUpDisciplinaryDecisionOffice(t)
   const {take, page, id} = await minor()
   await take('penalty-ordered', salaryDeductionInput)
   await take('revoked', {step: (await page()).steps[0].id, words: 'ผิดอัตรา'})

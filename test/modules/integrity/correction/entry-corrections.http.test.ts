@@ -7,10 +7,13 @@ import {
   previewDocketCorrection,
 } from '../../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {decidingOffice, salaryReductionInput} from '../../../support/services/disciplinary-decisions.ts'
+import {
+  salaryReductionInput,
+  setUpDisciplinaryDecisionOffice,
+} from '../../../support/services/disciplinary-decisions.ts'
 
 test('a docket withdrawn as a mistake leaves all counts, and stays readable with the reason', async (t) => {
-  const {deps, minor, docket, file, head, officer, governor, accused} = await decidingOffice(t)
+  const {deps, minor, docket, file, head, officer, governor, accused} = await setUpDisciplinaryDecisionOffice(t)
   const {address, reference, fromPaper, page, send, id, accusedIds} = await minor()
   await fromPaper('penalty-ordered', {
     ...salaryReductionInput,

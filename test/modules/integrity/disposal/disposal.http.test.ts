@@ -21,7 +21,7 @@ import {htmlProblems} from '../../../support/html.ts'
 import {type Colleague, docketOffice} from '../../../support/integrity/dockets.ts'
 import {listBrokenPages} from '../../../support/page-faults.ts'
 import {signedInClient} from '../../../support/people.ts'
-import {disposalListActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
 import {findRowsContaining, findTablesContaining} from '../../../support/privacy/remains.ts'
 import {setCurrentDay} from '../../../support/secrecy.ts'
 import {offenceInput} from '../../../support/services/disciplinary-decisions.ts'
@@ -58,7 +58,7 @@ function within(t: ExecutionContext, office: Office) {
     await write(docket.id, bucketed)
     return docket
   }
-  const lists = disposalListActions(t, deps, office)
+  const lists = createRecordDisposalActions(t, deps, office)
   async function destroyAll() {
     setCurrentDay(deps, runOut)
     const list = await lists.listed(office.head, 'docket')

@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {type DocketAction, findReadableDocket, selectAccessibleDockets} from '#modules/integrity/docket/access.store.ts'
 import {caseManagerRoles} from '#modules/integrity/docket/docket.ts'
 import {testDay, testDeps} from '../../../support/app.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const some = fc.constantFrom
 const accounts = [newId(), newId(), newId()]
@@ -76,7 +76,7 @@ function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action:
 test('the SQL filter matches the reference implementation for any roles, mandates, assignments and exclusions', async (t) => {
   const deps = await testDeps(t)
   const {db} = deps
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
   const elsewhere = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const all = fc.sample(docket, {numRuns: 80, seed: 56}).map((each) => ({...each, id: newId()}))

@@ -25,18 +25,21 @@ test('a docket is open to the head of HR and its officer, and to the governor on
   t.deepEqual(await statuses(), [200, 200, 200, 404, 404, 404])
 })
 
-quick(test)('a case is assigned to another manager if the usual case manager is accused, named or identified by position in it', async (t) => {
-  const {head, chief, governor, docket} = await docketOffice(t)
-  const against = [
-    await docket({}, [head]),
-    await docket({what: 'นาย หาญ  ดูแลคน รู้เห็นด้วย'}),
-    await docket({against: 'ผอ.กลุ่มงานบริหารทรัพยากรบุคคล'}, []),
-  ]
-  for (const {address: path} of against)
-    t.deepEqual([(await head.get(path)).status, (await chief.get(path)).status], [404, 200])
-  const both = await docket({}, [head, chief])
-  t.deepEqual([(await chief.get(both.address)).status, (await governor.get(both.address)).status], [404, 200])
-})
+quick(test)(
+  'a case is assigned to another manager if the usual case manager is accused, named or identified by position in it',
+  async (t) => {
+    const {head, chief, governor, docket} = await docketOffice(t)
+    const against = [
+      await docket({}, [head]),
+      await docket({what: 'นาย หาญ  ดูแลคน รู้เห็นด้วย'}),
+      await docket({against: 'ผอ.กลุ่มงานบริหารทรัพยากรบุคคล'}, []),
+    ]
+    for (const {address: path} of against)
+      t.deepEqual([(await head.get(path)).status, (await chief.get(path)).status], [404, 200])
+    const both = await docket({}, [head, chief])
+    t.deepEqual([(await chief.get(both.address)).status, (await governor.get(both.address)).status], [404, 200])
+  },
+)
 
 test('a step that needs a signature takes effect when it is signed, and its document is archived', async (t) => {
   const {open, officer} = await takenUp(t)

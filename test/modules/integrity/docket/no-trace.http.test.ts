@@ -6,11 +6,11 @@ import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {onceOf} from '../../../support/database.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {chargeInput, inquiryReportInput} from '../../../support/integrity/inquiries.ts'
-import {withoutReplay} from '../../../support/replay.ts'
+import {disablePermissionReplay} from '../../../support/replay.ts'
 import {readOpenAlerts} from '../../../support/services/alerts.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {
-  changedPages,
+  describeChangedPages,
   findExistenceLeaks,
   findSecretsInPages,
   loadRowIdsByTable,
@@ -146,7 +146,7 @@ async function secretDockets(
 
 once('users who are involved in a case or not assigned to it see no trace of it at any URL', async (t) => {
   const office = await docketOffice(t)
-  withoutReplay(office.deps)
+  disablePermissionReplay(office.deps)
   const {deps, bySystem, officer, accused, head, chief} = office
   await bySystem((tx) =>
     changeSetting(tx, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}),
@@ -190,7 +190,7 @@ once('users who are involved in a case or not assigned to it see no trace of it 
   // delay in recording each step of the case.
   const isGapList = (page: string) => /^\/recorded-later\S* as chief-auditor/.test(page)
   t.deepEqual(
-    changedPages(before, after).filter((page) => !isGapList(page)),
+    describeChangedPages(before, after).filter((page) => !isGapList(page)),
     [],
   )
   t.deepEqual(findSecretsInPages(after, secrets), [])
@@ -205,7 +205,7 @@ once('users who are involved in a case or not assigned to it see no trace of it 
 
 once('the governor sees no trace of a docket about the governor, nor of its approval request', async (t) => {
   const office = await docketOffice(t)
-  withoutReplay(office.deps)
+  disablePermissionReplay(office.deps)
   const {deps, governor, chief} = office
   await night(office)
   const before = await snapshotAllPages({governor}, [])
@@ -218,13 +218,13 @@ once('the governor sees no trace of a docket about the governor, nor of its appr
   await runJobs(deps)
   const rows = await loadRowIdsByTable(deps, earlier)
   const after = await snapshotAllPages({governor}, [], before)
-  t.deepEqual([...changedPages(before, after), ...findSecretsInPages(after, await secretsOf(office, rows))], [])
+  t.deepEqual([...describeChangedPages(before, after), ...findSecretsInPages(after, await secretsOf(office, rows))], [])
   t.deepEqual(await findExistenceLeaks({governor}, rows, links, 'of dockets'), [])
 })
 
 once('an agenda item and an order reveal their docket to no outsider, including a recused member', async (t) => {
   const office = await subcommitteeOffice(t)
-  withoutReplay(office.deps)
+  disablePermissionReplay(office.deps)
   const {deps, colleague, seat, head, accused, members, reported} = office
   const kin = await seat(await colleague('ญาติ สนิท'))
   const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'committee', basis: 'แจ้งเอง'}
@@ -267,7 +267,7 @@ once('an agenda item and an order reveal their docket to no outsider, including 
 
 once('alerts on a docket, open or acknowledged, leave no trace for those whom it concerns', async (t) => {
   const office = await docketOffice(t)
-  withoutReplay(office.deps)
+  disablePermissionReplay(office.deps)
   const {deps, colleague, head, chief, governor} = office
   const auditor = await colleague('ตรง ตรวจดี', ['chief-auditor'])
   const outsiders = {head, auditor, admin: await colleague('แอด ระบบ', ['administrator'])}
@@ -279,6 +279,6 @@ once('alerts on a docket, open or acknowledged, leave no trace for those whom it
     t.is((await chief.post(`${address}/${form}`, {reason: marker})).status, 303)
   t.is((await governor.post('/alerts', {ids: String((await readOpenAlerts(governor))[0]?.id)})).status, 303)
   await runJobs(deps)
-  t.deepEqual(changedPages(before, await snapshotAllPages(outsiders, more, before)), [])
+  t.deepEqual(describeChangedPages(before, await snapshotAllPages(outsiders, more, before)), [])
   t.is((await auditor.get(address)).status, 404)
 })

@@ -4,8 +4,8 @@ import type {Client} from '../../../support/app.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {
   type DocketPage,
-  docketPeoplePanel,
   findDocketFormUrl,
+  findDocketPeoplePanel,
   planDocketGuardJob,
   setCurrentDay,
 } from '../../../support/secrecy.ts'
@@ -92,7 +92,7 @@ test('an authorised reader has read-only access until their end date', async (t)
   })
   setCurrentDay(deps, '2027-01-16')
   t.is(await statusOf(auditor, path), 404, 'before any job has run')
-  t.is(docketPeoplePanel(await page()).duties.length, 1)
+  t.is(findDocketPeoplePanel(await page()).duties.length, 1)
   await planDocketGuardJob(deps)
   await runJobs(deps)
   t.like((await page()).history[0], {what: 'พ้นจากหน้าที่ในเรื่องร้องเรียน'})
@@ -108,7 +108,7 @@ test('a user who recuses or excludes themselves is redirected and loses access',
     [await statusOf(officer, one.address), await statusOf(head, other.address), await statusOf(chief, other.address)],
     [404, 404, 200],
   )
-  t.like(docketPeoplePanel(await one.page()), {duties: [], bars: [{name: officer.name, why: 'recused'}]})
+  t.like(findDocketPeoplePanel(await one.page()), {duties: [], bars: [{name: officer.name, why: 'recused'}]})
 })
 
 test('the last possible case manager cannot recuse themselves', async (t) => {
@@ -147,7 +147,7 @@ test('a person whom the complainant names later loses access to the case, but a 
   const {docket, head, chief, governor} = await docketOffice(t)
   const {address, page, write} = await docket()
   await write({kind: 'statement', details: {of: 'witness'}, words: `เห็น${governor.name}อยู่ด้วย`})
-  t.regex(docketPeoplePanel((await page()) as DocketPage).mentioned ?? '', /เกรียง เมืองมั่น/)
+  t.regex(findDocketPeoplePanel((await page()) as DocketPage).mentioned ?? '', /เกรียง เมืองมั่น/)
   await write({kind: 'added', details: {}, words: `${head.name} ช่วยปกปิด`})
   t.deepEqual([await statusOf(head, address), await statusOf(chief, address)], [404, 200])
 })

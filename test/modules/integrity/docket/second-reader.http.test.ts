@@ -5,20 +5,20 @@ import {writeGrant} from '#services/accounts/role-grant/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {consoleCaller} from '../../../support/console.ts'
-import {officeWithComplaintPortal} from '../../../support/integrity/complaints.ts'
+import {setUpComplaintPortal} from '../../../support/integrity/complaints.ts'
 import {docketCorrectionReason} from '../../../support/integrity/docket-corrections.ts'
 import type {Colleague} from '../../../support/integrity/dockets.ts'
-import {withoutReplay} from '../../../support/replay.ts'
-import {alertTexts, readOpenAlerts} from '../../../support/services/alerts.ts'
+import {disablePermissionReplay} from '../../../support/replay.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
 
 const promise = /ระบบจะส่งเรื่องให้ผู้ที่ไม่เกี่ยวข้องแทน/
 const elsewhere = /ปลัดกระทรวงมหาดไทย/
 
 /** Sets up an office in which the head of HR is the only person in the chain of command with an open account. */
 async function smallOffice(t: ExecutionContext) {
-  const office = await officeWithComplaintPortal(t)
+  const office = await setUpComplaintPortal(t)
   const {deps, colleague, chief, governor, officer} = office
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const set = ({accountId}: Colleague, changes: {closedAt?: string | null; lastSignInAt?: null}) =>
     deps.db.updateTable('account').set(changes).where('id', '=', accountId).execute()
   for (const who of [chief, governor, officer]) await set(who, {closedAt: deps.clock.now()})
@@ -93,13 +93,13 @@ test('appointing another backup case manager, or granting a role that takes a ca
     )
   const auditor = await colleague('ตรง ตรวจดี')
   await grant(auditor, 'chief-auditor')
-  t.notRegex(String(await alertTexts(head)), /จึงอ่านแฟ้ม/)
+  t.notRegex(String(await readOpenAlertTexts(head)), /จึงอ่านแฟ้ม/)
   await grant(accused, 'chief-auditor')
-  t.regex(String(await alertTexts(auditor)), /จึงอ่านแฟ้ม/)
+  t.regex(String(await readOpenAlertTexts(auditor)), /จึงอ่านแฟ้ม/)
   await report({named: 'hr-head'})
   await grant(accused, 'deputy-governor')
-  t.regex(String(await alertTexts(auditor)), /เรื่องลับ/)
-  t.notRegex(String(await alertTexts(head)), /เรื่องลับ|เปลี่ยนผู้ดูแล/)
+  t.regex(String(await readOpenAlertTexts(auditor)), /เรื่องลับ/)
+  t.notRegex(String(await readOpenAlertTexts(head)), /เรื่องลับ|เปลี่ยนผู้ดูแล/)
 })
 
 test('a case manager cannot withdraw a case unnoticed by first barring the only person who would be alerted', async (t) => {

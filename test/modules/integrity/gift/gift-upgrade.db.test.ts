@@ -1,9 +1,9 @@
 import test from 'ava'
-import {releasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
 
 // Uses database format 2, because format 1 has no gifts.
 test('the upgrade leaves existing gifts unchanged and makes their account optional', async (t) => {
-  const db = await releasedDatabase(t, 2)
+  const db = await openReleasedDatabase(t, 2)
   const gifts = db.selectFrom('gift').selectAll().orderBy('id')
   const before = await gifts.execute()
   await upgradeTestDatabase(db)

@@ -9,12 +9,12 @@ import {collectLivePages} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
-import {readLastPaperAct, sendWithScan} from '../../../support/performance/paper-rounds.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {submitWithReason} from '../../../support/retype.ts'
-import {attachment, fileIds} from '../../../support/services/attachments.ts'
+import {attachment, listStoredFileIds} from '../../../support/services/attachments.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {rowOpening} from '../../../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../../../support/tasks.ts'
 import {depsWithToday} from '../../compliance/support.ts'
 
 const silk = {
@@ -67,7 +67,7 @@ test('a gift above the customary limit is reported, ordered to be returned, retu
   t.is((await send(governor, 'decision', {ruling: 'handed-over'})).status, 409)
   t.is((await send(official, 'edit', silk)).status, 409)
   t.true(await asks(official, 'ส่งคืนของขวัญแก่ผู้ให้'))
-  t.truthy(await rowOpening(official, `${path}/settlement`))
+  t.truthy(await findTodayTaskLinkingTo(official, `${path}/settlement`))
   const wrong = await send(official, 'settlement', {outcome: 'handed-over', settledOn: '31/12/2569'})
   t.deepEqual(listInvalidFields(wrong), ['settledOn', 'settledWords'])
   await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
@@ -274,7 +274,7 @@ test('a gift reported on paper by an official without an account is recorded, an
   )
   t.is(await submitWithReason(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '7/1/2570'}), 303)
   t.is(await submitWithReason(officer, `${path}/correction`, {value1: '5,000'}), 303)
-  const mark = await readLastPaperAct(officer, path)
+  const mark = await readLastActionSignedOnPaper(officer, path)
   t.is(await submitWithReason(officer, mark.correct, {doneOn: '7/1/2570'}), 422)
   t.is(await submitWithReason(officer, mark.correct, {doneOn: '5/1/2570'}), 303)
   t.is(await submitWithReason(officer, `${path}/mistake`, {step: 'ruling'}), 303)
@@ -316,7 +316,7 @@ test('a No Gift Policy signed on paper is recorded with its date, and can be cor
   ])
   t.is((await sendWithScan(officer, form, paper)).status, 303)
   const [{href}] = (await officer.getJson('/integrity/gift-policies')).json().items
-  const mark = await readLastPaperAct(officer, href)
+  const mark = await readLastActionSignedOnPaper(officer, href)
   t.is(await submitWithReason(official, mark.correct), 404)
   t.is(await submitWithReason(officer, mark.correct, {doneOn: '15/10/2569', signer: 'นายวิชิต ปกครองดี'}), 303)
   t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), '2026-10-15')
@@ -355,9 +355,9 @@ test('the correction form can remove a gift’s wrong attachment, but not the sc
   const form = `/integrity/gifts/officials/${official.officialId}/from-paper`
   const path = (await sendWithScan(officer, form, {...silk, doneOn: '4/1/2570'})).location
   await sendWithScan(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '5/1/2570'}, [attachment])
-  const [scan = '', wrong = ''] = await fileIds(deps)
+  const [scan = '', wrong = ''] = await listStoredFileIds(deps)
   t.regex((await officer.get(`${path}/correction`)).text, /wrong\.png/)
   t.is(await submitWithReason(officer, `${path}/correction`, {wrongScans: scan}), 422)
   t.is(await submitWithReason(officer, `${path}/correction`, {wrongScans: wrong}), 303)
-  t.deepEqual(await fileIds(deps), [scan])
+  t.deepEqual(await listStoredFileIds(deps), [scan])
 })

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {inquiryOffice, inquiryReportInput} from '../../../support/integrity/inquiries.ts'
+import {inquiryReportInput, setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 
 const guilty = {...inquiryReportInput, guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
 const innocent = {...inquiryReportInput, guilt1: 'none'}
 
 async function appointed(t: ExecutionContext) {
-  const office = await inquiryOffice(t)
+  const office = await setUpDisciplinaryInquiryOffice(t)
   const docket = await office.caseOf('serious', {title: 'นางสมศรี ผู้รับเหมา ถูกเรียกเงิน'})
   await docket.appoint()
   await docket.take('nacc-told', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.'})
@@ -115,7 +115,7 @@ test('an order served on the accused cannot name a witness', async (t) => {
 })
 
 test('the case officer can word a referral letter’s subject, and the signer sees it with the addressee', async (t) => {
-  const {caseOf, chief} = await inquiryOffice(t)
+  const {caseOf, chief} = await setUpDisciplinaryInquiryOffice(t)
   const {send, page} = await caseOf(null)
   await send('sent-on', {route: 'anti-corruption', to: 'เลขาธิการ ป.ป.ท.', matter: 'ยักยอกเงินกองทุน'})
   t.regex((await chief.get((await page()).waiting[0].decision)).text, /เลขาธิการ ป\.ป\.ท\..*ยักยอกเงินกองทุน/)
@@ -133,7 +133,7 @@ test('the page of a long case names the accused at the top and collapses the ear
 })
 
 test('a returned document shows the reason at the top of the page, and its form is prefilled with the earlier input', async (t) => {
-  const {caseOf, officer} = await inquiryOffice(t)
+  const {caseOf, officer} = await setUpDisciplinaryInquiryOffice(t)
   const {send, sign, page, address: path} = await caseOf('serious')
   await send('manifest', {ground: 'confession', proof: 'หนังสือรับสารภาพ', words: 'รับสารภาพแล้ว'})
   await sign(undefined, {outcome: 'return', returnTo: '0', words: 'ขอดูต้นฉบับ'})

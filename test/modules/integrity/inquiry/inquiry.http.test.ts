@@ -3,7 +3,7 @@ import test from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {onBoth} from '../../../support/database.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {chargeInput, inquiryOffice, inquiryReportInput} from '../../../support/integrity/inquiries.ts'
+import {chargeInput, inquiryReportInput, setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 
 const witness = {
   of: 'witness',
@@ -15,7 +15,7 @@ const witness = {
 const guilty = {guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
 
 test('a sole investigator can open a case from their appointment until it is decided whether the complaint has grounds', async (t) => {
-  const {caseOf, lawyer, accused, night} = await inquiryOffice(t)
+  const {caseOf, lawyer, accused, night} = await setUpDisciplinaryInquiryOffice(t)
   const {send, take, put, next, opens, paper, accusedIds} = await caseOf(null)
   t.deepEqual(await next(), ['fact-finding-ordered'])
   t.deepEqual(listInvalidFields(await send('fact-finding-ordered', {chair: accused.name, members: 'ไม่มี คนนี้'})), [
@@ -34,7 +34,7 @@ test('a sole investigator can open a case from their appointment until it is dec
 })
 
 test('a serious inquiry suggests each step in turn, and every document opens in print and Word', async (t) => {
-  const {caseOf, order, chair, lawyer, secretary, officer} = await inquiryOffice(t)
+  const {caseOf, order, chair, lawyer, secretary, officer} = await setUpDisciplinaryInquiryOffice(t)
   const {take, next, meeting, keysOf, page, paper, accusedIds, address: path} = await caseOf()
   t.deepEqual(await next(), ['inquiry-ordered'])
   await take('inquiry-ordered', {...order, accused: accusedIds})
@@ -72,7 +72,7 @@ test('a serious inquiry suggests each step in turn, and every document opens in 
 })
 
 test('all errors in an inquiry committee’s composition are reported at once', async (t) => {
-  const {caseOf, colleague, order, accused} = await inquiryOffice(t)
+  const {caseOf, colleague, order, accused} = await setUpDisciplinaryInquiryOffice(t)
   const {send, accusedIds} = await caseOf()
   const junior = await colleague('น้อย ใหม่มา', [], {positionLevel: 'ปฏิบัติการ'})
   const hired = await colleague('จ้าง มาทำ', [], {personnelType: 'พนักงานราชการ'})
@@ -94,7 +94,7 @@ test('all errors in an inquiry committee’s composition are reported at once', 
 })
 
 test('if the inquiry chair and the accused have different position types, the officer must confirm that the chair is senior enough, which is recorded', async (t) => {
-  const {caseOf, colleague, order} = await inquiryOffice(t)
+  const {caseOf, colleague, order} = await setUpDisciplinaryInquiryOffice(t)
   const {send, take, latest, accusedIds} = await caseOf()
   const director = await colleague('อำนวย การดี', [], {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
   const fields = {...order, accused: accusedIds, chair: director.name}
@@ -104,7 +104,7 @@ test('if the inquiry chair and the accused have different position types, the of
 })
 
 test('an inquiry order cannot be signed if a member has since been recorded as a relative of the accused', async (t) => {
-  const {caseOf, order, head, accused, lawyer} = await inquiryOffice(t)
+  const {caseOf, order, head, accused, lawyer} = await setUpDisciplinaryInquiryOffice(t)
   const {send, sign, page, opens, accusedIds} = await caseOf()
   await send('inquiry-ordered', {...order, accused: accusedIds})
   const entry = {kinship: 'sibling', relative: lawyer.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
@@ -120,7 +120,7 @@ test('an inquiry order cannot be signed if a member has since been recorded as a
 })
 
 test('accused under two disciplinary authorities need a joint order, which may include an external member', async (t) => {
-  const {caseOf, colleague, order, accused, deps, named, bySystem} = await inquiryOffice(t)
+  const {caseOf, colleague, order, accused, deps, named, bySystem} = await setUpDisciplinaryInquiryOffice(t)
   const other = await colleague('ต่าง กระทรวง', [], {unitId: named('สำนักงานเกษตรจังหวัดมุกดาหาร').id})
   const {send, take, paper, accusedIds} = await caseOf('serious', {}, [accused, other])
   await bySystem(async (tx) => {
@@ -143,7 +143,7 @@ test('accused under two disciplinary authorities need a joint order, which may i
 })
 
 test('an inquiry meeting requires a quorum, and a late first meeting requires a reason', async (t) => {
-  const {caseOf, chair, lawyer, turnTo} = await inquiryOffice(t)
+  const {caseOf, chair, lawyer, turnTo} = await setUpDisciplinaryInquiryOffice(t)
   const {appoint, send, take, meeting} = await caseOf()
   await appoint()
   turnTo('2027-01-23')
@@ -155,7 +155,7 @@ test('an inquiry meeting requires a quorum, and a late first meeting requires a 
 })
 
 test('a charge cannot name a witness, and naming any other person requires confirmation', async (t) => {
-  const {caseOf} = await inquiryOffice(t)
+  const {caseOf} = await setUpDisciplinaryInquiryOffice(t)
   const {send, take} = await caseOf('minor', {witnesses: '1. นายแดง ยืนดู คนขับรถ\nเขียว นั่งฟัง'})
   await take('statement', witness)
   const refused = async (fields: object) => listInvalidFields(await send('charged', {...chargeInput, ...fields}))
@@ -168,7 +168,7 @@ test('a charge cannot name a witness, and naming any other person requires confi
 })
 
 test('a minor case needs no committee, and the accused can be recorded as not answering only after the deadline, which is extended past holidays', async (t) => {
-  const {caseOf, turnTo} = await inquiryOffice(t)
+  const {caseOf, turnTo} = await setUpDisciplinaryInquiryOffice(t)
   const {send, take, next, possible, paper, page} = await caseOf('minor')
   t.deepEqual(await next(), ['charged'])
   t.true((await possible()).includes('inquiry-ordered'))
@@ -188,7 +188,7 @@ test('a minor case needs no committee, and the accused can be recorded as not an
 })
 
 test('evidence shows the hash of each file as it was sent, and the report lists it', async (t) => {
-  const {caseOf, officer, deps} = await inquiryOffice(t)
+  const {caseOf, officer, deps} = await setUpDisciplinaryInquiryOffice(t)
   const {id, appoint, inquire, take, address: path, paper} = await caseOf()
   const bytes = Buffer.from('%PDF-1.4\nรายการโอนเงิน\n%%EOF')
   const fields = {onDay: deps.clock.today(), item: 'รายการเดินบัญชี', from: 'ธนาคาร', form: 'electronic'}
@@ -205,7 +205,7 @@ test('evidence shows the hash of each file as it was sent, and the report lists 
 })
 
 test('an inquiry report requires a consistent opinion on each accused, and a statement is linked to the accused who made it', async (t) => {
-  const {caseOf, colleague, accused, chair, lawyer} = await inquiryOffice(t)
+  const {caseOf, colleague, accused, chair, lawyer} = await setUpDisciplinaryInquiryOffice(t)
   const second = await colleague('ร่วม ทำผิด')
   const {appoint, inquire, send, take, keysOf, dossier, accusedIds} = await caseOf('serious', {}, [accused, second])
   await appoint()
@@ -229,7 +229,7 @@ test('an inquiry report requires a consistent opinion on each accused, and a sta
 })
 
 test('an accused who was never charged can only be found not guilty', async (t) => {
-  const {caseOf} = await inquiryOffice(t)
+  const {caseOf} = await setUpDisciplinaryInquiryOffice(t)
   const {appoint, send, take, meeting} = await caseOf()
   await appoint()
   for (const purpose of ['first', 'charge', 'opinion']) await take('meeting', await meeting(purpose))
@@ -238,7 +238,7 @@ test('an accused who was never charged can only be found not guilty', async (t) 
 })
 
 test('an extension is at most sixty days, and an inquiry that reaches 180 days prompts a delay report', async (t) => {
-  const {caseOf, turnTo} = await inquiryOffice(t)
+  const {caseOf, turnTo} = await setUpDisciplinaryInquiryOffice(t)
   const {appoint, send, take, meeting, next, paper} = await caseOf()
   turnTo('2027-02-05')
   await appoint()
@@ -254,7 +254,7 @@ test('an extension is at most sixty days, and an inquiry that reaches 180 days p
 })
 
 test('a new inquiry committee is required when a minor inquiry finds a serious offence, and when proceedings are restarted', async (t) => {
-  const {caseOf, lawyer, chair, colleague} = await inquiryOffice(t)
+  const {caseOf, lawyer, chair, colleague} = await setUpDisciplinaryInquiryOffice(t)
   const {appoint, inquire, take, put, next, opens, dossier, accusedIds} = await caseOf('minor')
   await appoint()
   await inquire()
@@ -273,7 +273,7 @@ test('a new inquiry committee is required when a minor inquiry finds a serious o
 onBoth(test)(
   'a minor case can still become serious after the hearing, even with texts of maximum length',
   async (t) => {
-    const {caseOf} = await inquiryOffice(t)
+    const {caseOf} = await setUpDisciplinaryInquiryOffice(t)
     const {take, appoint, inquire, paper} = await caseOf('minor')
     await take('charged', {...chargeInput, act: 'ก'.repeat(8000), words: 'ข'.repeat(20_000)})
     await take('charge-served', {way: 'hand'})

@@ -2,14 +2,14 @@ import test, {type ExecutionContext} from 'ava'
 import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
 import {previewDocketCorrection} from '../../../support/integrity/docket-corrections.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 
 /**
  * Sets up an inquiry whose appointment order is mailed to the accused on 10 March 2570. The order is legally treated as
  * received on 17 March.
  */
 async function posted(t: ExecutionContext) {
-  const office = await inquiryOffice(t)
+  const office = await setUpDisciplinaryInquiryOffice(t)
   const {caseOf, order, turnTo, lawyer} = office
   const docket = await caseOf()
   const {take, keysOf, accusedIds, latest} = docket
@@ -144,7 +144,7 @@ test('a member recorded as having left the service is not counted and is removed
 })
 
 test('when the sole investigator is removed, the next step is to appoint another', async (t) => {
-  const {caseOf, lawyer, chair, officer} = await inquiryOffice(t)
+  const {caseOf, lawyer, chair, officer} = await setUpDisciplinaryInquiryOffice(t)
   const {take, next, opens, address: path} = await caseOf(null)
   await take('fact-finding-ordered', {chair: lawyer.name})
   const [{value: member}] = (await officer.getJson(`${path}/steps/new/member-out`)).json().form.fields.member.options

@@ -15,8 +15,8 @@ import {quick} from '../../../support/marks.ts'
 import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
 import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
 import {submitWithReason} from '../../../support/retype.ts'
-import {attachment, fileIds} from '../../../support/services/attachments.ts'
-import {rowOpening} from '../../../support/tasks.ts'
+import {attachment, listStoredFileIds} from '../../../support/services/attachments.ts'
+import {findTodayTaskLinkingTo} from '../../../support/tasks.ts'
 
 const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
 const shares = {nature: 'shares', heldBy: 'spouse', party: 'บริษัท โขงทองก่อสร้าง จำกัด'}
@@ -79,7 +79,7 @@ test('appointment to a position with disclosure duties requires declaring intere
   t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\./)
 
   t.is((await declare(who, who.officialId)).status, 201)
-  t.truthy(await rowOpening(who, `${href}/declaration`))
+  t.truthy(await findTodayTaskLinkingTo(who, `${href}/declaration`))
   t.deepEqual(listInvalidFields(await who.postJson(`${href}/declaration`, {version: 1})), ['affirmed'])
   await who.postJson(`${href}/declaration`, {affirmed: 'yes', version: 1})
   t.deepEqual(await outcomes(), ['2027-02-09', '2027-02-04'])
@@ -237,10 +237,10 @@ test('HR staff can backdate and correct declarations of interest, except their o
   t.is(declaredOn, '2027-01-11')
   t.is(await submitWithReason(officer, `${href}/declaration`, {affirmed: 'yes', declaredOn: '11/1/2570'}), 303)
   await sendWithScan(officer, `${href}/notice`, {naccLetter: 'มห 1', naccToldOn: '15/1/2570'}, [attachment])
-  const [wrongScans = 'none'] = await fileIds(deps)
+  const [wrongScans = 'none'] = await listStoredFileIds(deps)
   t.is(await submitWithReason(who, `${href}/correction`), 403)
   t.is(await submitWithReason(officer, `${href}/correction`, {naccToldOn: '', wrongScans}), 303)
-  t.deepEqual(await fileIds(deps), [])
+  t.deepEqual(await listStoredFileIds(deps), [])
   t.like(await deps.db.selectFrom('postChange').selectAll().executeTakeFirstOrThrow(), {
     declaredOn,
     naccToldOn: null,

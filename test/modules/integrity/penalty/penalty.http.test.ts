@@ -7,11 +7,11 @@ import {officialPath} from '#modules/personnel'
 import {orderPath, ordersPath} from '#modules/personnel/order/order.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {
-  decidingOffice,
   offenceInput,
   reprimandInput,
   salaryDeductionInput,
   salaryReductionInput,
+  setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../../support/services/disciplinary-decisions.ts'
 
@@ -21,7 +21,7 @@ const suspended = 'พักราชการ'
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
 
 test('a salary deduction enters the personnel register only when signed, under one order number, and leaves the salary unchanged', async (t) => {
-  const {minor, orders, file, notes, head} = await decidingOffice(t)
+  const {minor, orders, file, notes, head} = await setUpDisciplinaryDecisionOffice(t)
   const {send, sign, paper, page, nextSteps} = await minor()
   t.deepEqual(await nextSteps(), ['penalty-ordered', 'discharged'])
   await send('penalty-ordered', salaryDeductionInput)
@@ -39,7 +39,7 @@ test('a salary deduction enters the personnel register only when signed, under o
 })
 
 test('the personnel register reveals nothing of the case, and cannot be used to cancel or correct a penalty order', async (t) => {
-  const {serious, orders, colleague, chief} = await decidingOffice(t)
+  const {serious, orders, colleague, chief} = await setUpDisciplinaryDecisionOffice(t)
   const {take, reference, id} = await serious()
   await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   const other = await colleague('อื่น ไกลเรื่อง', ['hr-officer'])
@@ -56,7 +56,16 @@ test('the personnel register reveals nothing of the case, and cannot be used to 
 })
 
 test('a penalty entry is visible only to the official and to roles that may read conduct records, and removing it requires a reason', async (t) => {
-  const {minor, notes, notesAddress: notesPath, head, governor, chief, accused, colleague} = await decidingOffice(t)
+  const {
+    minor,
+    notes,
+    notesAddress: notesPath,
+    head,
+    governor,
+    chief,
+    accused,
+    colleague,
+  } = await setUpDisciplinaryDecisionOffice(t)
   await (await minor()).take('penalty-ordered', reprimandInput)
   for (const who of [governor, accused]) t.deepEqual(await notes(who), ['ภาคทัณฑ์'])
   const file = officialPath(accused.officialId)
@@ -72,7 +81,7 @@ test('a penalty entry is visible only to the official and to roles that may read
 })
 
 test('a penalty must match the offence and the resolution, and have all its required fields', async (t) => {
-  const {minor, serious} = await decidingOffice(t)
+  const {minor, serious} = await setUpDisciplinaryDecisionOffice(t)
   const slight = await minor()
   const grave = await serious('ปลดออก')
   const refused = async (docket: typeof slight, fields: object) =>
@@ -93,7 +102,7 @@ test('a penalty must match the offence and the resolution, and have all its requ
 })
 
 test('a salary reduction lowers the salary, and a penalty calculated from the old salary can no longer be signed', async (t) => {
-  const {minor, file, governor} = await decidingOffice(t)
+  const {minor, file, governor} = await setUpDisciplinaryDecisionOffice(t)
   const first = await minor()
   const second = await minor()
   await second.send('penalty-ordered', salaryDeductionInput)
@@ -105,14 +114,14 @@ test('a salary reduction lowers the salary, and a penalty calculated from the ol
 })
 
 test('a salary deduction runs from its own month even if the same order ends a suspension', async (t) => {
-  const {take, paper} = await (await decidingOffice(t)).minor()
+  const {take, paper} = await (await setUpDisciplinaryDecisionOffice(t)).minor()
   await take('suspended', {...suspensionInput, effectiveOn: '1/12/2569'})
   await take('penalty-ordered', {...salaryDeductionInput, effectiveOn: '20/12/2569'})
   t.regex(await paper(), /3,390 บาท ตั้งแต่เดือนที่มีคำสั่งนี้.*ในตำแหน่งเดิม ตั้งแต่วันที่ 20 ธันวาคม/)
 })
 
 test('a dismissal order ends the official’s service and user roles, and cites the committee’s resolution', async (t) => {
-  const {serious, colleague, file, deps} = await decidingOffice(t)
+  const {serious, colleague, file, deps} = await setUpDisciplinaryDecisionOffice(t)
   const auditor = await colleague('ตรวจ ผิดเอง', ['auditor'])
   const {take, paper} = await serious('ไล่ออก', auditor)
   await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
@@ -123,7 +132,7 @@ test('a dismissal order ends the official’s service and user roles, and cites 
 })
 
 test('a penalty on an NACC finding can be challenged in court, and unusual wealth requires expulsion without a resolution', async (t) => {
-  const {begun, colleague} = await decidingOffice(t)
+  const {begun, colleague} = await setUpDisciplinaryDecisionOffice(t)
   const found = await begun('serious')
   const rich = await begun('serious', await colleague('ร่ำ รวยผิด'))
   await found.put('finding-received', {finder: 'nacc', serious: true, corruption: true, section: '85 (1)'})
@@ -138,7 +147,7 @@ test('a penalty on an NACC finding can be challenged in court, and unusual wealt
 })
 
 test('an official who has left can be punished only for a serious offence, and only within three years', async (t) => {
-  const {minor, serious, colleague, orders} = await decidingOffice(t)
+  const {minor, serious, colleague, orders} = await setUpDisciplinaryDecisionOffice(t)
   const gone = await colleague('ลา ออกแล้ว', [], {status: left})
   const slight = await minor(gone)
   const inTime = await serious('ปลดออก', gone)
@@ -159,7 +168,7 @@ test('an official who has left can be punished only for a serious offence, and o
 })
 
 test('a penalty for someone outside the personnel register uses a manually entered salary and gets a provincial order number', async (t) => {
-  const {minor, deps, orders} = await decidingOffice(t)
+  const {minor, deps, orders} = await setUpDisciplinaryDecisionOffice(t)
   const {send, take, page, paper} = await minor()
   await deps.db.updateTable('accused').set({officialId: null}).execute()
   t.deepEqual(listInvalidFields(await send('penalty-ordered', salaryDeductionInput)), ['salary'])
@@ -170,7 +179,7 @@ test('a penalty for someone outside the personnel register uses a manually enter
 })
 
 test('a suspension ends with its case, whatever the outcome', async (t) => {
-  const {begun, colleague, file} = await decidingOffice(t)
+  const {begun, colleague, file} = await setUpDisciplinaryDecisionOffice(t)
   type Case = Awaited<ReturnType<typeof begun>>
   const back = async ({nextSteps, take}: Case) => {
     t.true((await nextSteps()).includes('brought-back'))
@@ -197,7 +206,7 @@ test('a suspension ends with its case, whatever the outcome', async (t) => {
 })
 
 test('signing a decision that there are no grounds also ends a suspension', async (t) => {
-  const {begun, file} = await decidingOffice(t)
+  const {begun, file} = await setUpDisciplinaryDecisionOffice(t)
   const {take, page} = await begun('minor')
   await take('suspended', suspensionInput)
   await take('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
@@ -209,7 +218,7 @@ test('signing a decision that there are no grounds also ends a suspension', asyn
 })
 
 test('suspending an official requires a case and a legal ground, and a second case can neither suspend the official again nor end the suspension', async (t) => {
-  const {minor, file} = await decidingOffice(t)
+  const {minor, file} = await setUpDisciplinaryDecisionOffice(t)
   const one = await minor()
   const other = await minor()
   t.deepEqual(listInvalidFields(await one.send('suspended', {...suspensionInput, cause: 'serious'})), ['cause'])
@@ -221,7 +230,7 @@ test('suspending an official requires a case and a legal ground, and a second ca
 })
 
 test('if a penalty and a decision to drop the case both await signature, signing one blocks the other', async (t) => {
-  const {minor, orders} = await decidingOffice(t)
+  const {minor, orders} = await setUpDisciplinaryDecisionOffice(t)
   const {send, sign} = await minor()
   await send('discharged', innocent)
   await send('penalty-ordered', salaryDeductionInput)
@@ -230,7 +239,7 @@ test('if a penalty and a decision to drop the case both await signature, signing
 })
 
 test('a case about absence is not noted in the personnel file automatically, and staff are prompted to note it only after the accused is formally notified', async (t) => {
-  const {docket, accused, deps, file, officer} = await decidingOffice(t)
+  const {docket, accused, deps, file, officer} = await setUpDisciplinaryDecisionOffice(t)
   const absent = {absentSince: '2026-09-01', absenceExcused: 0}
   await deps.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
   const {put, address: path, accusedIds} = await docket({category: 'absence'}, [accused])
@@ -243,7 +252,7 @@ test('a case about absence is not noted in the personnel file automatically, and
 })
 
 test('a penalty after more than a year of suspension sets the date of return to work', async (t) => {
-  const {minor, deps, bySystem} = await decidingOffice(t)
+  const {minor, deps, bySystem} = await setUpDisciplinaryDecisionOffice(t)
   const {take, id} = await minor()
   await take('suspended', suspensionInput)
   Object.assign(deps.clock, fixedDateClock('2028-02-01'))
@@ -255,7 +264,7 @@ test('a penalty after more than a year of suspension sets the date of return to 
 })
 
 test('suspension and reinstatement orders put the official’s name before the Thai verb, and orders with the old word order are not flagged as outdated', async (t) => {
-  const {deps, begun} = await decidingOffice(t)
+  const {deps, begun} = await setUpDisciplinaryDecisionOffice(t)
   const {send, sign, paper} = await begun('serious')
   for (const [kind, fields, sentence, earlier] of [
     ['suspended', suspensionInput, /จึงให้ \S+ วินัยจริง พักราชการ/, 'จึงให้พักราชการ'],

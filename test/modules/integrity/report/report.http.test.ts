@@ -9,7 +9,7 @@ import {
   complaintInput,
   dumpDatabaseJson,
   namedComplainantInput,
-  officeWithComplaintPortal,
+  setUpComplaintPortal,
 } from '../../../support/integrity/complaints.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
 
@@ -37,7 +37,7 @@ test('the public complaint page exists only once the office has enabled it', asy
 })
 
 test('a public complaint stores no account, IP address, request ID or receipt code, even from a signed-in user', async (t) => {
-  const {deps, accused, head, report} = await officeWithComplaintPortal(t)
+  const {deps, accused, head, report} = await setUpComplaintPortal(t)
   const lines: string[] = []
   const logging = await serve(t, {...deps, log: pino({level: 'trace'}, {write: (line) => void lines.push(line)})})
   const traces = async () => {
@@ -66,7 +66,7 @@ test('a public complaint stores no account, IP address, request ID or receipt co
 })
 
 test('a rejected complaint form keeps its input and shows all its errors', async (t) => {
-  const {nobody} = await officeWithComplaintPortal(t)
+  const {nobody} = await setUpComplaintPortal(t)
   t.deepEqual(listInvalidFields(await nobody.postJson('/report', {signed: 'yes', named: 'king'})), [
     'title',
     'category',
@@ -81,7 +81,7 @@ test('a rejected complaint form keeps its input and shows all its errors', async
 })
 
 test('a complaint is hidden from the office holders it names, and the complainant is told if it must go elsewhere', async (t) => {
-  const {head, chief, report} = await officeWithComplaintPortal(t)
+  const {head, chief, report} = await setUpComplaintPortal(t)
   const past = await report({named: 'hr-head'})
   t.deepEqual(
     [past.elsewhere, (await head.get(past.address)).status, (await chief.get(past.address)).status],
@@ -97,7 +97,7 @@ test('a complaint is hidden from the office holders it names, and the complainan
 })
 
 test('a complaint sent on Friday night is received on Monday, but can be worked on earlier', async (t) => {
-  const {deps, head, report} = await officeWithComplaintPortal(t)
+  const {deps, head, report} = await setUpComplaintPortal(t)
   const {now} = deps.clock
   deps.clock.now = () => '2027-01-15T15:00:00.000Z'
   const {receivedOn, address} = await report()
@@ -107,7 +107,7 @@ test('a complaint sent on Friday night is received on Monday, but can be worked 
 })
 
 test('the same complaint sent five times creates one docket, and each receipt code opens it', async (t) => {
-  const {deps, nobody, report} = await officeWithComplaintPortal(t)
+  const {deps, nobody, report} = await setUpComplaintPortal(t)
   const sent = []
   for (const what of ['ขอ เงิน', 'ขอเงิน', 'ขอ\nเงิน', 'ขอเงิน', 'ขอเงิน'])
     sent.push(await report({what, ...namedComplainantInput}))
@@ -118,7 +118,7 @@ test('the same complaint sent five times creates one docket, and each receipt co
 })
 
 test('the progress page follows a merged docket and shows only what was written for this complainant', async (t) => {
-  const {deps, head, bySystem, docket, report} = await officeWithComplaintPortal(t)
+  const {deps, head, bySystem, docket, report} = await setUpComplaintPortal(t)
   const {id, visitor, reference} = await report(namedComplainantInput)
   const first = await docket()
   await bySystem(async (tx) =>
@@ -146,7 +146,7 @@ test('the progress page follows a merged docket and shows only what was written 
 })
 
 test('guessing receipt codes is rate-limited, and a complainant’s session expires', async (t) => {
-  const {nobody, pass, report} = await officeWithComplaintPortal(t)
+  const {nobody, pass, report} = await setUpComplaintPortal(t)
   const {code, visitor, reference} = await report()
   const tries = async (code: string) => (await nobody.post(follow, {code})).status
   for (let time = 0; time < 10; time++) t.deepEqual([await tries(code), await tries('2222')], [303, 422])
@@ -158,7 +158,7 @@ test('guessing receipt codes is rate-limited, and a complainant’s session expi
 })
 
 test('a flood of complaints is rate-limited, but a visitor who spent time on the form can submit, even from the same network', async (t) => {
-  const {deps, nobody, pass} = await officeWithComplaintPortal(t)
+  const {deps, nobody, pass} = await setUpComplaintPortal(t)
   const ticketNow = async () => String((await nobody.getJson('/report')).json().ticket)
   const own = await ticketNow()
   const stolen = await ticketNow()
@@ -177,7 +177,7 @@ test('a flood of complaints is rate-limited, but a visitor who spent time on the
 })
 
 test('an interrupted upload stores nothing, and the recording can be uploaded again', async (t) => {
-  const {deps, report} = await officeWithComplaintPortal(t)
+  const {deps, report} = await setUpComplaintPortal(t)
   const {visitor, reference} = await report()
   const kept = () => deps.db.selectFrom('file').select('size').execute()
   const broken = beginUpload(visitor, files, 25)
@@ -201,7 +201,7 @@ test('an interrupted upload stores nothing, and the recording can be uploaded ag
 })
 
 test('the number of concurrent public uploads is limited', async (t) => {
-  const {report} = await officeWithComplaintPortal(t)
+  const {report} = await setUpComplaintPortal(t)
   const travelling = []
   for (let time = 0; time < 4; time++) {
     const {visitor} = await report()

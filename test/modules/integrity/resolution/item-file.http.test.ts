@@ -9,7 +9,7 @@ import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {unescapeTemplateHtml} from '../../../support/html.ts'
 import type {Colleague} from '../../../support/integrity/dockets.ts'
 import {person} from '../../../support/people.ts'
-import {withoutReplay} from '../../../support/replay.ts'
+import {disablePermissionReplay} from '../../../support/replay.ts'
 import {takeOverAccount} from '../../../support/secrecy.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
@@ -111,7 +111,7 @@ async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
 
 test('a person who is barred from a case, before or after the meeting, sees no trace of its agenda item', async (t) => {
   const {reported, meeting, members, secretary, colleague, bar, accused, seat, deps} = await office(t)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   const [chair, member, named, during] = members
   const other = await colleague('รอง เลขาดี', ['committee-secretary', 'hr-head'])
   const docket = await reported({what: `${named.name} รู้เห็นด้วย`})
@@ -176,7 +176,7 @@ test('a case against the committee’s secretary is put on the agenda from the c
   t.is((await officer.get(place)).status, 200)
   await postAcceptedForm(t, officer, place, {meetingId: held.id})
   t.is((await officer.post(place, {meetingId: held.id})).status, 409)
-  withoutReplay(deps)
+  disablePermissionReplay(deps)
   await held.invite()
   await held.open()
   const item = /href="([^"]*\/items\/\w{26})"/.exec((await chair.get(docket.address)).text)?.[1] ?? ''

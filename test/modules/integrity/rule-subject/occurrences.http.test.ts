@@ -2,19 +2,19 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {checkAndListRuleResults, setToday} from '../../../duties/scenarios.ts'
 import {
+  buildHearingSteps,
   type CaseStep,
   confessionCaseStep,
   expulsionCaseSteps,
-  hearingCaseSteps,
   inquiryAppointmentSteps,
   inquiryCommitteeInput,
   minorGroundsSteps,
   objectionCaseStep,
-  paperCase,
   quashingCaseStep,
   screeningCaseStep,
   seriousGroundsSteps,
   seriousReportStep,
+  setUpCaseSignedOnPaper,
 } from '../../../support/integrity/paper-case.ts'
 import {reprimandInput, suspensionInput} from '../../../support/services/disciplinary-decisions.ts'
 
@@ -22,7 +22,7 @@ const states = async (deps: Deps, rule: string) => (await checkAndListRuleResult
 const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]
 
 test('an objection that was not decided in time stays a breach after a later objection is decided, and the compliance results name no one', async (t) => {
-  const {deps, record, reference, night} = await paperCase(t, [...inquiry, objectionCaseStep])
+  const {deps, record, reference, night} = await setUpCaseSignedOnPaper(t, [...inquiry, objectionCaseStep])
   await night()
   await record([objectionCaseStep, ['objection-decided', {outcome: 'refused'}]], '2027-01-10')
   t.like(await checkAndListRuleResults({deps}, 'civil-service/objection-decided'), [
@@ -32,7 +32,7 @@ test('an objection that was not decided in time stays a breach after a later obj
 })
 
 test('the accused’s death cancels a duty that was not yet overdue, and keeps an existing breach', async (t) => {
-  const {deps, record} = await paperCase(t, inquiry)
+  const {deps, record} = await setUpCaseSignedOnPaper(t, inquiry)
   await record([['accused-died']], '2026-12-02')
   t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['not-applicable'])
   t.deepEqual(await states(deps, 'civil-service/inquiry-time'), ['past'])
@@ -40,14 +40,14 @@ test('the accused’s death cancels a duty that was not yet overdue, and keeps a
 })
 
 test('appointing a new inquiry committee keeps the breaches for the first committee’s missed meeting and late notice', async (t) => {
-  const {deps, record} = await paperCase(t, inquiry)
+  const {deps, record} = await setUpCaseSignedOnPaper(t, inquiry)
   await record([['nacc-told'], ...inquiryAppointmentSteps], '2027-01-10')
   t.deepEqual(await states(deps, 'civil-service/inquiry-time'), ['past', 'due'])
   t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['late'])
 })
 
 test('restarting disciplinary proceedings keeps the breach for the original late penalty, which links to the form that corrects that penalty', async (t) => {
-  const {deps, record, owner, page} = await paperCase(t, [...minorGroundsSteps, confessionCaseStep])
+  const {deps, record, owner, page} = await setUpCaseSignedOnPaper(t, [...minorGroundsSteps, confessionCaseStep])
   await record([['penalty-ordered', reprimandInput]], '2026-12-18')
   const {correct} = (await page()).steps[0]
   await record([['appealed'], quashingCaseStep, ['penalty-cancelled'], ['anew', {as: 'minor'}]], '2027-01-10')
@@ -57,7 +57,7 @@ test('restarting disciplinary proceedings keeps the breach for the original late
 })
 
 test('an overlong suspension stays a breach after the official retires', async (t) => {
-  const {deps, record} = await paperCase(t, [...seriousGroundsSteps, ['suspended', suspensionInput]])
+  const {deps, record} = await setUpCaseSignedOnPaper(t, [...seriousGroundsSteps, ['suspended', suspensionInput]])
   setToday(deps, '2027-12-01')
   await record([['accused-left', {how: 'retired'}]], '2027-11-03')
   t.deepEqual(await states(deps, 'civil-service/suspension-over-a-year'), ['past'])
@@ -65,7 +65,7 @@ test('an overlong suspension stays a breach after the official retires', async (
 
 test('required letters that were never sent remain outstanding after the case is closed, and can be recorded late', async (t) => {
   const extension: CaseStep = ['extended', {days: '60'}]
-  const {deps, record} = await paperCase(t, [...inquiry, ...hearingCaseSteps(), extension, extension])
+  const {deps, record} = await setUpCaseSignedOnPaper(t, [...inquiry, ...buildHearingSteps(), extension, extension])
   setToday(deps, '2027-05-10')
   await record(
     [seriousReportStep, ...expulsionCaseSteps, ['penalty-served', {way: 'hand'}], ['reported-up'], ['closed']],
@@ -82,7 +82,7 @@ test('required letters that were never sent remain outstanding after the case is
 })
 
 test('an order recorded from paper with a chair ranked below the accused stays a breach after the chair is replaced', async (t) => {
-  const {deps, record, submit, colleague} = await paperCase(t, seriousGroundsSteps)
+  const {deps, record, submit, colleague} = await setUpCaseSignedOnPaper(t, seriousGroundsSteps)
   const {name: chair} = await colleague('น้อย อาวุโส', [], {positionLevel: 'ปฏิบัติการ'})
   t.is((await submit(['inquiry-ordered', {...inquiryCommitteeInput, chair}])).status, 422)
   await record([
@@ -93,7 +93,7 @@ test('an order recorded from paper with a chair ranked below the accused stays a
 })
 
 test('the fact-finding deadline runs from the entered date on which the complaint reached the disciplinary authority', async (t) => {
-  const {deps, submit} = await paperCase(t, [])
+  const {deps, submit} = await setUpCaseSignedOnPaper(t, [])
   for (const [proposedOn, status] of [
     ['2026-09-30', 422],
     ['2026-11-03', 422],
@@ -104,7 +104,7 @@ test('the fact-finding deadline runs from the entered date on which the complain
 })
 
 test('a compliance result links to the overdue step only for users who may take it, and links to the approval request once the step is submitted', async (t) => {
-  const {deps, owner, governor, chair, accused, send} = await paperCase(t, inquiry)
+  const {deps, owner, governor, chair, accused, send} = await setUpCaseSignedOnPaper(t, inquiry)
   const [result] = await checkAndListRuleResults({deps}, 'anti-corruption/inquiry-notified')
   const path = `/compliance/results/${result?.id}`
   for (const reader of [governor, chair]) t.is((await reader.getJson(path)).json().mend, null)

@@ -4,11 +4,11 @@ import {addDocketBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {
   acceptedScreeningInput,
-  docketPanelsText,
   listNextStepKinds,
   listOfferedStepKinds,
   provincialPostInput,
-  screeningOffice,
+  setUpComplaintScreeningOffice,
+  stringifyDocketPanels,
 } from '../../../support/audit/triage.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
 
@@ -16,7 +16,7 @@ const text = 'ตรวจสอบแล้ว'
 const statesOn = (page: {accused: {state: string}[]}) => page.accused.map(({state}) => state)
 
 test('screening has five outcomes, each with its own memorandum', async (t) => {
-  const {docket, paperOf, director, accused} = await screeningOffice(t)
+  const {docket, paperOf, director, accused} = await setUpComplaintScreeningOffice(t)
   const above = await director()
   for (const [end, state, memo] of [
     ['ours', 'investigating', /มาตรา 57 \(11\)[\s\S]*รับเรื่องไว้สืบสวน/],
@@ -34,7 +34,7 @@ test('screening has five outcomes, each with its own memorandum', async (t) => {
 })
 
 test('a complaint is accepted only if it is specific, and an anonymous complaint only if it has evidence or is taken up as the office’s own suspicion', async (t) => {
-  const {docket} = await screeningOffice(t)
+  const {docket} = await setUpComplaintScreeningOffice(t)
   const bare = await docket({anonymous: 1})
   const named = await docket({anonymous: 1, evidence: 'สลิปโอนเงิน'})
   const clear = {...acceptedScreeningInput, marks: ['identified', 'enough']}
@@ -46,18 +46,18 @@ test('a complaint is accepted only if it is specific, and an anonymous complaint
 })
 
 test('screening can neither accept a case outside the governor’s authority nor refer one within it to another authority', async (t) => {
-  const {docket, director, colleague} = await screeningOffice(t)
+  const {docket, director, colleague} = await setUpComplaintScreeningOffice(t)
   const employee = await colleague('จ้าง ประจำดี', [], {personnelType: 'ลูกจ้างประจำ'})
   for (const against of [[await director()], [employee], []])
     t.deepEqual(listInvalidFields(await (await docket({}, against)).send('screened', acceptedScreeningInput)), ['end'])
-  t.regex(docketPanelsText(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ซึ่งไม่อยู่ใต้ พ\.ร\.บ\./)
+  t.regex(stringifyDocketPanels(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ซึ่งไม่อยู่ใต้ พ\.ร\.บ\./)
   t.deepEqual(listInvalidFields(await (await docket()).send('screened', {end: 'other-commander', words: text})), [
     'end',
   ])
 })
 
 test('the officer must enter position details that the personnel register lacks', async (t) => {
-  const {docket, bySystem, officer} = await screeningOffice(t)
+  const {docket, bySystem, officer} = await setUpComplaintScreeningOffice(t)
   const {id, page, send, take} = await docket({}, [])
   await bySystem(async (tx) => addAccused(tx, await lockDocket(tx, id), {name: 'นายนอก ทะเบียน'}))
   t.true(listNextStepKinds(await page()).includes('post-stated'))
@@ -67,15 +67,15 @@ test('the officer must enter position details that the personnel register lacks'
     ['administration'],
   )
   await take('post-stated', {...provincialPostInput, administration: 'central', department: 'กรมศุลกากร', source: text})
-  t.regex(docketPanelsText(await page(), 'aside'), /อธิบดีกรมศุลกากร.*อ\.ก\.พ\.กรม/)
+  t.regex(stringifyDocketPanels(await page(), 'aside'), /อธิบดีกรมศุลกากร.*อ\.ก\.พ\.กรม/)
   await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ดูผิดคน'})
-  t.regex(docketPanelsText(await page(), 'aside'), /ยังไม่ทราบ/)
+  t.regex(stringifyDocketPanels(await page(), 'aside'), /ยังไม่ทราบ/)
   await take('post-stated', {...provincialPostInput, source: text})
   await take('screened', acceptedScreeningInput)
 })
 
 test('a complaint is referred by letter, and recording its receipt creates the handover record', async (t) => {
-  const {docket, paperOf} = await screeningOffice(t)
+  const {docket, paperOf} = await setUpComplaintScreeningOffice(t)
   const one = await docket({what: 'ข้าพเจ้า นางแจ้ง เบาะแส เห็นเหตุการณ์'})
   await one.take('screened', {end: 'anti-corruption', words: text})
   await one.take('sent-on', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.', letter: 'มห 0017.5/ลับ 3'})
@@ -93,7 +93,7 @@ test('a complaint is referred by letter, and recording its receipt creates the h
 })
 
 test('with several accused, those under the governor’s authority stay and the others are referred', async (t) => {
-  const {docket, director, accused, paperOf} = await screeningOffice(t)
+  const {docket, director, accused, paperOf} = await setUpComplaintScreeningOffice(t)
   const one = await docket({}, [accused, await director()])
   const [own = '', other = ''] = one.accusedIds
   await one.take('screened', acceptedScreeningInput)
@@ -110,9 +110,9 @@ test('with several accused, those under the governor’s authority stay and the 
 })
 
 test('a docket that concerns the governor can only be referred elsewhere, under another person’s signature', async (t) => {
-  const {docket, governor, chief, officer, paperOf} = await screeningOffice(t)
+  const {docket, governor, chief, officer, paperOf} = await setUpComplaintScreeningOffice(t)
   const one = await docket({against: 'ผู้ว่าราชการจังหวัด'})
-  t.regex(docketPanelsText(await one.page(), 'top'), /ปลัดกระทรวงมหาดไทย/)
+  t.regex(stringifyDocketPanels(await one.page(), 'top'), /ปลัดกระทรวงมหาดไทย/)
   t.deepEqual(listInvalidFields(await one.send('screened', acceptedScreeningInput)), ['end'])
   await one.send('screened', {end: 'other-commander', words: text})
   await one.sign([chief])
@@ -126,7 +126,7 @@ test('a docket that concerns the governor can only be referred elsewhere, under 
 })
 
 test('a closed complaint can be screened again after the complainant adds information', async (t) => {
-  const {docket} = await screeningOffice(t)
+  const {docket} = await setUpComplaintScreeningOffice(t)
   const {take, page, put} = await docket()
   await take('screened', {end: 'closed', words: text})
   t.false(listOfferedStepKinds(await page()).includes('screened'))
@@ -136,26 +136,26 @@ test('a closed complaint can be screened again after the complainant adds inform
 })
 
 test('five copies of a complaint can be merged into one docket that lists the other four', async (t) => {
-  const {docket, colleague} = await screeningOffice(t)
+  const {docket, colleague} = await setUpComplaintScreeningOffice(t)
   const first = await docket({}, [])
   const unlike = await docket({title: 'มาสายทุกวัน', what: 'เข้างานสิบโมง'}, [await colleague('สาย เสมอ')])
   const copies = []
   for (const day of [2, 3, 4, 5]) copies.push(await docket({receivedOn: `2026-10-0${day}`}, []))
   const [second, ...later] = copies
-  t.true(docketPanelsText(await (second as typeof first).page(), 'main').includes(first.reference))
-  t.false(docketPanelsText(await (second as typeof first).page(), 'main').includes(unlike.reference))
+  t.true(stringifyDocketPanels(await (second as typeof first).page(), 'main').includes(first.reference))
+  t.false(stringifyDocketPanels(await (second as typeof first).page(), 'main').includes(unlike.reference))
   t.deepEqual(listInvalidFields(await first.send('joined', {reference: second?.reference ?? ''})), ['reference'])
   for (const copy of later) await copy.take('joined', {similar: second?.reference ?? ''})
   await second?.take('joined', {reference: first.reference.toLowerCase()})
-  const listed = docketPanelsText(await first.page(), 'main')
+  const listed = stringifyDocketPanels(await first.page(), 'main')
   for (const copy of copies) t.true(listed.includes(copy.reference) && (await copy.page()).state === 'joined')
 })
 
 test('merging reveals neither the content nor the existence of a docket to an excluded user', async (t) => {
-  const {docket, head, officer, governor, accused} = await screeningOffice(t)
+  const {docket, head, officer, governor, accused} = await setUpComplaintScreeningOffice(t)
   const earlier = await docket({}, [accused, head])
   const later = await docket({receivedOn: '2026-10-05'})
-  t.false(docketPanelsText(await later.page(head), 'main').includes(earlier.reference))
+  t.false(stringifyDocketPanels(await later.page(head), 'main').includes(earlier.reference))
   const hidden = earlier.reference
   const none = '2570-2222222'
   const answers = [
@@ -173,7 +173,7 @@ test('merging reveals neither the content nor the existence of a docket to an ex
 })
 
 test('a complaint cannot be merged into a docket that is readable by someone excluded from the complaint', async (t) => {
-  const {docket, chief, bySystem} = await screeningOffice(t)
+  const {docket, chief, bySystem} = await setUpComplaintScreeningOffice(t)
   const earlier = await docket()
   const later = await docket({receivedOn: '2026-10-05'})
   const bar = (id: string) =>
@@ -185,7 +185,7 @@ test('a complaint cannot be merged into a docket that is readable by someone exc
 })
 
 test('a complaint cannot be merged into a docket that is readable by someone whom the complaint accuses', async (t) => {
-  const {docket, head, accused} = await screeningOffice(t)
+  const {docket, head, accused} = await setUpComplaintScreeningOffice(t)
   const {reference} = await docket()
   const later = await docket({receivedOn: '2026-10-05'}, [accused, head])
   t.deepEqual(listInvalidFields(await later.send('joined', {reference})), ['reference'])

@@ -6,7 +6,7 @@ import {type Client, serve} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {countQueries} from '../../../support/queries.ts'
-import {readLivePageLines, setRecordsBeginDate} from '../../../support/services/live.ts'
+import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 const at = '/integrity/statistics'
 const order = {
@@ -137,7 +137,7 @@ test('the generated disclosure page shows only the figures of the public version
   const office = await year(t)
   const {head, auditor, came} = office
   for (const _ of 'abcdef') await came('2026-03-09')
-  const live = (await readLivePageLines(office, 'complaint-statistics', 2569)) ?? []
+  const live = (await readGeneratedReportLines(office, 'complaint-statistics', 2569)) ?? []
   t.deepEqual(
     live.filter((line) => line.includes('|')).map((line) => line.replaceAll(' |', '')),
     (await tablesFor(auditor, 'report=ita')).corruption,
@@ -145,13 +145,13 @@ test('the generated disclosure page shows only the figures of the public version
   t.true(live.includes('รวม | 10 | * | *'))
   await came('2026-03-10', {}, [head])
   t.deepEqual(
-    await readLivePageLines(office, 'complaint-statistics', 2569),
+    await readGeneratedReportLines(office, 'complaint-statistics', 2569),
     live,
     'the head of HR would find his own docket',
   )
-  t.is(await readLivePageLines(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
+  t.is(await readGeneratedReportLines(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
   await setRecordsBeginDate(office.deps, 'records.complaints', '2022-10-01')
-  t.true((await readLivePageLines(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
+  t.true((await readGeneratedReportLines(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
 })
 
 test('the ministry’s workbook has a row for each accused in readable cases, and each docket’s audit trail records the export', async (t) => {
@@ -194,7 +194,7 @@ test('the public page counts corruption and abuse of duty, and names the categor
   const totals: Record<string, string | undefined> = {}
   for (const [index, category] of complaintCategories.entries()) {
     for (const month of '123456') await office.docket({receivedOn: `${2026 - index}-0${month}-10`, category}, [])
-    const lines = await readLivePageLines(office, 'complaint-statistics', 2569 - index)
+    const lines = await readGeneratedReportLines(office, 'complaint-statistics', 2569 - index)
     totals[category] = lines?.find((line) => line.startsWith('รวม |'))?.split(' | ')[1]
     t.regex(String(lines), /“ละเลยหรือปฏิบัติหน้าที่โดยมิชอบ” ไม่รวม.*“ละทิ้งหน้าที่ราชการ”/)
   }

@@ -9,7 +9,7 @@ import {
   postDocketCorrection,
   readPrefilledFields,
 } from '../../../support/integrity/docket-corrections.ts'
-import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/integrity/step-stories.ts'
 import {quick} from '../../../support/marks.ts'
 import {scan, signer} from '../../../support/moving-in/case.ts'
@@ -38,7 +38,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
   declarationFor(name)(
     `each step of the scenario '${name}' can be corrected and withdrawn, even after later steps`,
     async (t) => {
-      const {docket, officer, colleague, deps, accused, chair} = await inquiryOffice(t)
+      const {docket, officer, colleague, deps, accused, chair} = await setUpDisciplinaryInquiryOffice(t)
       await colleague('สำรอง มาแทน')
       const isGrievance = name.startsWith('grievance')
       const {address, page, put} = await (isGrievance ? docket({kind: 'grievance'}, []) : docket())

@@ -1,15 +1,15 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {enterExistingCase, scan, signer} from '../../../support/moving-in/case.ts'
-import {newOffice} from '../../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../../support/new-office.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {
-  decidingOffice,
   offenceInput,
   salaryDeductionInput,
   salaryReductionInput,
+  setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../../support/services/disciplinary-decisions.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
@@ -17,7 +17,7 @@ import {createApiClient} from '../../../support/services/tokens.ts'
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}
 
 test('a head of HR working alone can enter a September case in January without causing a breach', async (t) => {
-  const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
+  const {deps, as, start, addUnits} = await setUpEmptyInstallation(t, {today: '2027-01-25'})
   await start()
   const {named} = await addUnits()
   const official = async (firstName: string) => {
@@ -41,7 +41,7 @@ test('a head of HR working alone can enter a September case in January without c
 })
 
 test('deadlines and the register use the date on the paper document, whose scan is encrypted', async (t) => {
-  const {caseOf, order, deps, accused, officer, colleague} = await inquiryOffice(t)
+  const {caseOf, order, deps, accused, officer, colleague} = await setUpDisciplinaryInquiryOffice(t)
   const {fromPaper, accusedIds, page, latest, take, reference} = await caseOf()
   t.is((await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})).status, 303)
   const clock = async (list: string) =>
@@ -65,7 +65,7 @@ test('deadlines and the register use the date on the paper document, whose scan 
 })
 
 test('auditors see only how late a backdated step was recorded, and nothing if the docket concerns them', async (t) => {
-  const {caseOf, order, colleague, deps} = await inquiryOffice(t)
+  const {caseOf, order, colleague, deps} = await setUpDisciplinaryInquiryOffice(t)
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const concerned = await colleague('ญาติ สนิท', ['auditor'])
   const {fromPaper, accusedIds} = await caseOf()
@@ -80,7 +80,7 @@ test('auditors see only how late a backdated step was recorded, and nothing if t
 })
 
 test('a step recorded from paper requires a valid date, number, signer and scan', async (t) => {
-  const {caseOf, order, officer} = await inquiryOffice(t)
+  const {caseOf, order, officer} = await setUpDisciplinaryInquiryOffice(t)
   const {address, accusedIds} = await caseOf()
   const form = `${address}/steps/new/inquiry-ordered`
   const {href} = (await officer.getJson(form)).json().otherForm
@@ -93,13 +93,13 @@ test('a step recorded from paper requires a valid date, number, signer and scan'
 })
 
 test('a decision in a case about the governor cannot be recorded from paper', async (t) => {
-  const {caseOf, governor} = await inquiryOffice(t)
+  const {caseOf, governor} = await setUpDisciplinaryInquiryOffice(t)
   const {fromPaper} = await caseOf(null, {against: governor.name})
   t.is((await fromPaper('grounds-decided', {...dated, grounds: 'none', words: 'ไม่มีมูล'})).status, 409)
 })
 
 test('an inquiry member stays on the committee if an objection was rejected on paper before the deadline but entered later', async (t) => {
-  const {officer, caseOf, order, lawyer, night} = await inquiryOffice(t)
+  const {officer, caseOf, order, lawyer, night} = await setUpDisciplinaryInquiryOffice(t)
   const {fromPaper, accusedIds, take, keysOf, latest, opens, possible} = await caseOf()
   await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
   await take('order-served', {way: 'hand', onDay: '6/11/2569'})
@@ -114,7 +114,7 @@ test('an inquiry member stays on the committee if an objection was rejected on p
 })
 
 test('a penalty recorded from paper enters the personnel file with its own number, date and signer', async (t) => {
-  const {minor, orders, notes, deps} = await decidingOffice(t)
+  const {minor, orders, notes, deps} = await setUpDisciplinaryDecisionOffice(t)
   await (await minor()).fromPaper('penalty-ordered', {...salaryDeductionInput, ...dated, onDay: '15/12/2569'})
   t.like(await orders(), [
     {number: '2101', numberYear: 2569, orderedOn: '2026-12-15', effectiveOn: '2026-12-01', signedByName: signer},
@@ -124,7 +124,7 @@ test('a penalty recorded from paper enters the personnel file with its own numbe
 })
 
 test('an official who was already suspended when registered can be dismissed on a resolution recorded from paper', async (t) => {
-  const {begun, colleague, officer, file} = await decidingOffice(t)
+  const {begun, colleague, officer, file} = await setUpDisciplinaryDecisionOffice(t)
   const accused = await colleague('พัก อยู่ก่อน', [], {status: 'พักราชการ'})
   const {fromPaper, address} = await begun('serious', accused)
   const resolution = {onDay: '1/12/2569', letter: 'ครั้งที่ 4/2569', guilt: 'serious', penalty: 'ปลดออก'}
@@ -165,7 +165,7 @@ test('a receipt or step dated a year ago requires confirmation', async (t) => {
 })
 
 test('a case that is older than every compliance rule can be entered and displayed', async (t) => {
-  const {docket, order, officer} = await inquiryOffice(t)
+  const {docket, order, officer} = await setUpDisciplinaryInquiryOffice(t)
   const {fromPaper, accusedIds, address} = await docket({receivedOn: '1977-01-03'})
   const paper = {onDay: '4/1/2520', letter: '1/2520', words: 'ตามเอกสาร'}
   await fromPaper('screened', {...paper, marks: ['signed', 'identified', 'enough'], end: 'ours'})
@@ -175,7 +175,7 @@ test('a case that is older than every compliance rule can be entered and display
 })
 
 test('a salary reduction recorded from paper asks whether the personnel register already reflects it', async (t) => {
-  const {minor, file, officer} = await decidingOffice(t)
+  const {minor, file, officer} = await setUpDisciplinaryDecisionOffice(t)
   const {fromPaper, page} = await minor()
   const record = async (fields: object) =>
     (await fromPaper('penalty-ordered', {...salaryReductionInput, ...dated, onDay: '15/12/2569', ...fields})).status
@@ -193,7 +193,7 @@ test('a salary reduction recorded from paper asks whether the personnel register
 
 for (const outcome of ['refused', 'upheld'])
   test(`an objection that was ${outcome} before the deadline can be entered even after the nightly job removed the inquiry member for lack of a decision`, async (t) => {
-    const {caseOf, order, lawyer, night} = await inquiryOffice(t)
+    const {caseOf, order, lawyer, night} = await setUpDisciplinaryInquiryOffice(t)
     const {fromPaper, accusedIds, take, keysOf, latest, opens, page} = await caseOf()
     await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
     await take('order-served', {way: 'hand', onDay: '6/11/2569'})

@@ -6,8 +6,12 @@ import {changeSettings} from '#services/settings'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {onceOf} from '../../../support/database.ts'
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
-import {decidingOffice, offenceInput, suspensionInput} from '../../../support/services/disciplinary-decisions.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {
+  offenceInput,
+  setUpDisciplinaryDecisionOffice,
+  suspensionInput,
+} from '../../../support/services/disciplinary-decisions.ts'
 
 const once = onceOf(test)
 
@@ -32,7 +36,7 @@ async function acceptsEarlierText(t: ExecutionContext, deps: Deps, present: RegE
 }
 
 once('a memorandum names its proposer’s post and unit, and a letter has unit and telephone at its foot', async (t) => {
-  const {caseOf, bySystem} = await inquiryOffice(t)
+  const {caseOf, bySystem} = await setUpDisciplinaryInquiryOffice(t)
   await bySystem((tx) =>
     changeSettings(tx, 'ตั้งค่า', {'office.name': 'สำนักงานจังหวัดมุกดาหาร', 'office.phone': '0 4200 0000'}),
   )
@@ -46,24 +50,27 @@ once('a memorandum names its proposer’s post and unit, and a letter has unit a
   t.regex(await paper('told'), /สำนักงานคลังจังหวัดมุกดาหาร\s*<br>\s*โทร\. 0 4200 0000/)
 })
 
-once('the inquiry’s chair signs a request for more time, and an order that decides an objection does not mention the deadline for deciding it', async (t) => {
-  const {deps, caseOf, lawyer} = await inquiryOffice(t)
-  const {appoint, take, send, paper, keysOf, latest, sign} = await caseOf()
-  await appoint()
-  await take('extended', {of: 'inquiry', days: '30', words: 'รอเอกสาร'})
-  t.regex(await paper('extended'), /เที่ยงธรรม\)<\/p>\s*<p>ประธานกรรมการสอบสวน/)
-  const [member = ''] = await keysOf(lawyer)
-  await take('objection', {member, ground: 'quarrel', words: 'เคยมีคดีต่อกัน'})
-  await send('objection-decided', {objection: (await latest('objection')).id, outcome: 'refused', words: 'ไม่พบคดี'})
-  await acceptsEarlierText(t, deps, /"ไม่มีคำชี้แจง"}/, '$&,{"label":"ต้องสั่งภายในวันที่","value":"30 มกราคม พ.ศ. 2570"}')
-  await sign()
-  t.notRegex(await paper('objection-decided'), /ต้องสั่ง(คำคัดค้าน)?ภายใน/)
-})
+once(
+  'the inquiry’s chair signs a request for more time, and an order that decides an objection does not mention the deadline for deciding it',
+  async (t) => {
+    const {deps, caseOf, lawyer} = await setUpDisciplinaryInquiryOffice(t)
+    const {appoint, take, send, paper, keysOf, latest, sign} = await caseOf()
+    await appoint()
+    await take('extended', {of: 'inquiry', days: '30', words: 'รอเอกสาร'})
+    t.regex(await paper('extended'), /เที่ยงธรรม\)<\/p>\s*<p>ประธานกรรมการสอบสวน/)
+    const [member = ''] = await keysOf(lawyer)
+    await take('objection', {member, ground: 'quarrel', words: 'เคยมีคดีต่อกัน'})
+    await send('objection-decided', {objection: (await latest('objection')).id, outcome: 'refused', words: 'ไม่พบคดี'})
+    await acceptsEarlierText(t, deps, /"ไม่มีคำชี้แจง"}/, '$&,{"label":"ต้องสั่งภายในวันที่","value":"30 มกราคม พ.ศ. 2570"}')
+    await sign()
+    t.notRegex(await paper('objection-decided'), /ต้องสั่ง(คำคัดค้าน)?ภายใน/)
+  },
+)
 
 once(
   'a suspension order says either "prosecuted" or "suspected of a crime", and the API also accepts the older value that covers both',
   async (t) => {
-    const {begun, colleague, officer} = await decidingOffice(t)
+    const {begun, colleague, officer} = await setUpDisciplinaryDecisionOffice(t)
     for (const [cause, name, ground] of [
       ['prosecuted', 'สมพร ดงหลวง', 'ถูกฟ้องคดีอาญา'],
       ['suspected', 'สุชาติ หว้านใหญ่', 'ต้องหาว่ากระทำความผิดอาญา'],
@@ -80,43 +87,49 @@ once(
 once(
   'an expulsion order puts the name inside the Thai verb phrase, and an order submitted in the earlier wording can still be signed',
   async (t) => {
-    const {deps, serious} = await decidingOffice(t)
+    const {deps, serious} = await setUpDisciplinaryDecisionOffice(t)
     await (await serious()).send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
     await acceptsEarlierText(t, deps, /ลงโทษไล่ (นายผิด วินัยจริง) ออกจากราชการ/, 'ลงโทษไล่ออกจากราชการ $1')
   },
 )
 
-once('in a case that needed no inquiry, the letter to the committee states the accusation or else refers to the case file', async (t) => {
-  const {deps, caseOf, province} = await inquiryOffice(t)
-  await insertTestCommittee(deps, province)
-  const manifest = {ground: 'sentence', proof: 'คำพิพากษา', words: 'คดีถึงที่สุด'}
-  const letter = {to: 'province', words: 'เห็นควรลงโทษ'}
-  const stated = await caseOf('serious', {witnesses: 'นางสมพร เห็นจริง'})
-  t.deepEqual(listInvalidFields(await stated.send('manifest', {...manifest, matter: 'ยักยอกเงินของนางสมพร เห็นจริง'})), [
-    'matter',
-  ])
-  await stated.take('manifest', {...manifest, matter: 'ยักยอกเงินค่าสินค้า'})
-  await stated.take('sent-to-committee', letter)
-  t.regex(await stated.paper('sent-to-committee'), /ในเรื่อง ยักยอกเงินค่าสินค้า และ/)
-  const unstated = await caseOf()
-  await unstated.take('manifest', manifest)
-  await unstated.send('sent-to-committee', letter)
-  await acceptsEarlierText(t, deps, /ที่ปรากฏตามสำนวนที่ส่งมาด้วย \(ลักษณะเรื่อง: (.*?)\)/, '$1')
-})
+once(
+  'in a case that needed no inquiry, the letter to the committee states the accusation or else refers to the case file',
+  async (t) => {
+    const {deps, caseOf, province} = await setUpDisciplinaryInquiryOffice(t)
+    await insertTestCommittee(deps, province)
+    const manifest = {ground: 'sentence', proof: 'คำพิพากษา', words: 'คดีถึงที่สุด'}
+    const letter = {to: 'province', words: 'เห็นควรลงโทษ'}
+    const stated = await caseOf('serious', {witnesses: 'นางสมพร เห็นจริง'})
+    t.deepEqual(listInvalidFields(await stated.send('manifest', {...manifest, matter: 'ยักยอกเงินของนางสมพร เห็นจริง'})), [
+      'matter',
+    ])
+    await stated.take('manifest', {...manifest, matter: 'ยักยอกเงินค่าสินค้า'})
+    await stated.take('sent-to-committee', letter)
+    t.regex(await stated.paper('sent-to-committee'), /ในเรื่อง ยักยอกเงินค่าสินค้า และ/)
+    const unstated = await caseOf()
+    await unstated.take('manifest', manifest)
+    await unstated.send('sent-to-committee', letter)
+    await acceptsEarlierText(t, deps, /ที่ปรากฏตามสำนวนที่ส่งมาด้วย \(ลักษณะเรื่อง: (.*?)\)/, '$1')
+  },
+)
 
-once('a printed approval request shows the document number of a memorandum, but not the number of an order', async (t) => {
-  const {deps, head, caseOf} = await inquiryOffice(t)
-  const {take, appoint} = await caseOf(null)
-  await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน', letter: 'มห 0017.5/ล 12'})
-  await appoint()
-  const numbers = []
-  for (const {id} of await deps.db.selectFrom('decision').select('id').orderBy('id').execute())
-    numbers.push((await head.getJson(`/decisions/${id}/print`)).json().letter)
-  t.deepEqual(numbers, ['มห 0017.5/ล 12', null])
-})
+once(
+  'a printed approval request shows the document number of a memorandum, but not the number of an order',
+  async (t) => {
+    const {deps, head, caseOf} = await setUpDisciplinaryInquiryOffice(t)
+    const {take, appoint} = await caseOf(null)
+    await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน', letter: 'มห 0017.5/ล 12'})
+    await appoint()
+    const numbers = []
+    for (const {id} of await deps.db.selectFrom('decision').select('id').orderBy('id').execute())
+      numbers.push((await head.getJson(`/decisions/${id}/print`)).json().letter)
+    t.deepEqual(numbers, ['มห 0017.5/ล 12', null])
+  },
+)
 
 once('an odd number of committee signatures puts the last one in a regular signature row', async (t) => {
-  const {appoint, take, meeting, paper} = await (await inquiryOffice(t)).caseOf()
+  const {appoint, take, meeting, paper} = await (await setUpDisciplinaryInquiryOffice(t)).caseOf()
   await appoint()
   await take('meeting', await meeting('first'))
   const rows = (await paper('meeting')).split('class="sign-lines"').slice(1)

@@ -8,7 +8,7 @@ import {buildWordFile} from '#services/documents/word/word.ts'
 import {onceOf} from '../../../support/database.ts'
 import {inLibreOffice, renderWordPages} from '../../../support/formats/word.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 
 const once = onceOf(test)
 
@@ -56,7 +56,7 @@ once('a document is an undated draft until it is signed, and its approval reques
 once(
   'an order is submitted with a covering memorandum and a clean copy for signature, so that no one signs twice',
   async (t) => {
-    const {caseOf, order, officer, governor} = await inquiryOffice(t)
+    const {caseOf, order, officer, governor} = await setUpDisciplinaryInquiryOffice(t)
     const {send, page, accusedIds} = await caseOf()
     await send('inquiry-ordered', {...order, accused: accusedIds})
     const [{decision}] = (await page(officer)).waiting

@@ -5,11 +5,14 @@ import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {onceOf} from '../../../support/database.ts'
 import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/integrity/step-stories.ts'
 import {scan} from '../../../support/moving-in/case.ts'
-import {decidingOffice, salaryDeductionInput} from '../../../support/services/disciplinary-decisions.ts'
-import {printedText, readEditorWording, reword} from '../../../support/services/wording.ts'
+import {
+  salaryDeductionInput,
+  setUpDisciplinaryDecisionOffice,
+} from '../../../support/services/disciplinary-decisions.ts'
+import {printedText, readEditorWording, submitEditedWording} from '../../../support/services/wording.ts'
 
 const once = onceOf(test)
 
@@ -32,7 +35,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
   once(
     `each document of the scenario '${name}' can be reworded by its author and is archived with that wording`,
     async (t) => {
-      const {docket, officer, colleague, deps, province} = await inquiryOffice(t)
+      const {docket, officer, colleague, deps, province} = await setUpDisciplinaryInquiryOffice(t)
       await insertTestCommittee(deps, province, {kind: 'ocsc-subcommittee'})
       await colleague('สำรอง มาแทน')
       const outsider = await colleague('นอก แฟ้มนี้', ['hr-officer'])
@@ -71,7 +74,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
         if (paper === null || fixedPapers.includes(kind)) continue
         const editor = wordingPath('docket-paper', id)
         t.is((await outsider.get(editor)).status, 404, kind)
-        t.is((await reword(officer, editor, withSentence, {asDefault: 'on'})).status, 303, kind)
+        t.is((await submitEditedWording(officer, editor, withSentence, {asDefault: 'on'})).status, 303, kind)
         if (state === 'proposed') t.is((await sign()).status, 200, kind)
         const printed = await printedText(officer, `${address}/steps/${id}/paper`)
         t.true(printed.includes(sentence), kind)
@@ -81,7 +84,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
   )
 
 async function proposedPenalty(t: ExecutionContext) {
-  const office = await decidingOffice(t)
+  const office = await setUpDisciplinaryDecisionOffice(t)
   const docket = await office.minor()
   await docket.put('statement', {witness: {name: 'นางสมใจ เห็นจริง', post: null, address: null}, of: 'witness'})
   await docket.send('penalty-ordered', salaryDeductionInput)
@@ -94,8 +97,8 @@ test('only the submitter can reword a document, which replaces its approval requ
   const first = (await waiting()).decision
   const opinion = 'เห็นว่าโทษเหมาะสมแก่ความผิด'
   t.is((await head.get(editors.paper)).status, 409)
-  t.is((await reword(officer, editors.paper, withSentence)).status, 303)
-  t.is((await reword(officer, editors.memo, (text) => text.replace('เห็นควรมีคำสั่ง', opinion))).status, 303)
+  t.is((await submitEditedWording(officer, editors.paper, withSentence)).status, 303)
+  t.is((await submitEditedWording(officer, editors.memo, (text) => text.replace('เห็นควรมีคำสั่ง', opinion))).status, 303)
   t.regex(await printedText(officer, `${(await waiting()).decision}/print`), new RegExp(`${opinion}.*${sentence}`, 's'))
   t.true((await chief.postJson(`${first}/signature`, {outcome: 'agree', version: 1})).status >= 400)
   t.is((await sign([chief], {outcome: 'agree'})).status, 200)
@@ -128,7 +131,7 @@ once(
 
 once('a case document that is returned and resubmitted keeps its edited wording', async (t) => {
   const {officer, chief, editors, sign, page, take, paper} = await proposedPenalty(t)
-  await reword(officer, editors.paper, withSentence)
+  await submitEditedWording(officer, editors.paper, withSentence)
   await sign([chief], {outcome: 'return', returnTo: '0', words: 'ลดเหลือสองเดือน'})
   const [{id, again}] = (await page(officer)).steps
   t.regex((await officer.get(again)).text, new RegExp(`name="replaces" value="${id}"`))
@@ -137,7 +140,7 @@ once('a case document that is returned and resubmitted keeps its edited wording'
 })
 
 test('a printed letter’s number, date and scan are entered in one form, which cannot change the date of an already signed step', async (t) => {
-  const {minor, officer, governor} = await decidingOffice(t)
+  const {minor, officer, governor} = await setUpDisciplinaryDecisionOffice(t)
   const {take, page} = await minor()
   await take('told', {what: 'receipt'})
   const [{id, paper, number}] = (await page(officer)).steps
@@ -163,7 +166,7 @@ once('a draft of the No Gift Policy is printed, and its memorandum reworded, bef
   const [editor, print, proposal] = (await officer.getJson(draft.location ?? '')).json().callout.items
   t.is((await printedText(officer, print.href)).match(/จึงประกาศ/g)?.length, 1)
   t.is((await governor.get(editor.href)).status, 403)
-  t.is((await reword(officer, editor.href, withSentence)).status, 303)
+  t.is((await submitEditedWording(officer, editor.href, withSentence)).status, 303)
   const {location} = await officer.post(proposal.href, policy)
   t.is((await governor.postJson(`${location}/signature`, {outcome: 'approve', version: 1})).status, 200)
   t.true((await printedText(officer, `${location}/print`)).includes(sentence))
@@ -186,9 +189,12 @@ once('only the reporter can reword a gift report, and a default saved by HR chan
   }
   const first = await report()
   t.is((await officer.get(first.editor)).status, 403)
-  t.is((await reword(official, first.editor, withSentence, {asDefault: 'on'})).status, 422)
-  t.is((await reword(officer, (await report(officer)).editor, withSentence, {asDefault: 'on'})).status, 303)
+  t.is((await submitEditedWording(official, first.editor, withSentence, {asDefault: 'on'})).status, 422)
+  t.is(
+    (await submitEditedWording(officer, (await report(officer)).editor, withSentence, {asDefault: 'on'})).status,
+    303,
+  )
   t.deepEqual([await first.hasSentence(), await (await report()).hasSentence()], [false, true])
-  t.is((await reword(official, first.editor, withSentence)).status, 303)
+  t.is((await submitEditedWording(official, first.editor, withSentence)).status, 303)
   t.true(await first.hasSentence())
 })

@@ -4,7 +4,10 @@ import {readPrefilledFields} from '../../../support/integrity/docket-corrections
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {scan} from '../../../support/moving-in/case.ts'
 import {submitWithReason} from '../../../support/retype.ts'
-import {decidingOffice, salaryDeductionInput} from '../../../support/services/disciplinary-decisions.ts'
+import {
+  salaryDeductionInput,
+  setUpDisciplinaryDecisionOffice,
+} from '../../../support/services/disciplinary-decisions.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
 const original = {...scan, field: 'scan'}
@@ -12,7 +15,7 @@ const signerChanges = 'แก้ 15 วัน เป็น 7 วัน'
 const warning = /ให้ถือตามต้นฉบับ/
 
 async function changedLetter(t: ExecutionContext) {
-  const {minor, officer, governor} = await decidingOffice(t)
+  const {minor, officer, governor} = await setUpDisciplinaryDecisionOffice(t)
   const {take, page} = await minor()
   await take('told', {what: 'receipt'})
   const [{id, paper, number}] = (await page(officer)).steps
@@ -56,7 +59,7 @@ test('the note of a signer’s changes to a gift report is kept when the gift is
 })
 
 test('the memorandum of a letter introduces the draft and asks for the signature', async (t) => {
-  const {minor, officer} = await decidingOffice(t)
+  const {minor, officer} = await setUpDisciplinaryDecisionOffice(t)
   const {take, send, page} = await minor()
   await take('penalty-ordered', salaryDeductionInput)
   await send('reported-up', {to: 'ministry-subcommittee'})

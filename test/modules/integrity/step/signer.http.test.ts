@@ -2,18 +2,18 @@ import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../../support/app.ts'
 import {scan} from '../../../support/audit/audit-paper.ts'
 import {readPageJson} from '../../../support/audit/audit-plans.ts'
-import {dismissComplaintInput, openFourAccountCase} from '../../../support/integrity/small-case.ts'
+import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../../support/integrity/small-case.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../../support/personnel/comparison.ts'
 import {postOfficialCorrection, prefilledValues} from '../../../support/personnel/official-form.ts'
-import {alertTexts, readOpenAlerts} from '../../../support/services/alerts.ts'
-import {fourAccountOffice} from '../../../support/services/four-accounts.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
+import {setUpFourAccountOffice} from '../../../support/services/four-accounts.ts'
 
 const today = '25/1/2570'
 const takenUp = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'อยู่ในอำนาจ'}
 
 async function withCase(t: ExecutionContext, against: 'secretary' | 'clerk' | 'hr' | 'auditor' | 'admin', typed = {}) {
-  const office = await fourAccountOffice(t)
-  return {...office, ...(await openFourAccountCase(office, office[against], typed))}
+  const office = await setUpFourAccountOffice(t)
+  return {...office, ...(await openComplaintInMinimalOffice(office, office[against], typed))}
 }
 
 /** Asserts that the user can neither open the scan verification nor see it in the list or on the Today page. */
@@ -45,7 +45,7 @@ test('the chief auditor verifies the scanned decision to drop a case against a c
 test('a paper decision in a case against another agency’s official takes effect at once and raises one alert', async (t) => {
   const {auditor, path, record, admit, state} = await withCase(t, 'clerk')
   t.is((await record('screened', takenUp)).location, path)
-  t.deepEqual(await alertTexts(auditor.client), [])
+  t.deepEqual(await readOpenAlertTexts(auditor.client), [])
   t.is((await record('grounds-decided', {grounds: 'none', words: 'ไม่มีมูล'})).location, path)
   t.is(await state(), 'no-grounds')
   t.like(await readOpenAlerts(auditor.client), {length: 1, 0: {href: null}})
@@ -68,7 +68,7 @@ test('correcting a screening decision so that it drops an open case raises an al
       version: String(version),
     })
     t.is(await state(), 'closed-no-accusation')
-    t.is((await alertTexts(auditor.client)).length, index + 1)
+    t.is((await readOpenAlertTexts(auditor.client)).length, index + 1)
   }
 })
 
@@ -76,7 +76,7 @@ test('a decision to drop a case that is dated before the case was entered takes 
   const {auditor, path, record, state} = await withCase(t, 'clerk')
   t.is((await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})).location, path)
   t.is(await state(), 'closed-no-accusation')
-  t.deepEqual(await alertTexts(auditor.client), [])
+  t.deepEqual(await readOpenAlertTexts(auditor.client), [])
 })
 
 test('backdating a complaint’s receipt to before record keeping began raises an alert, and moving it to a later date does not', async (t) => {
@@ -88,9 +88,9 @@ test('backdating a complaint’s receipt to before record keeping began raises a
   ] as const) {
     const shown = prefilledValues((await readPageJson(hr, `${path}/correction`)).form)
     t.is((await hr.client.post(`${path}/correction`, {...shown, receivedOn, reason: 'พิมพ์ผิด'})).status, 303)
-    t.is((await alertTexts(auditor.client)).length, alerts)
+    t.is((await readOpenAlertTexts(auditor.client)).length, alerts)
   }
-  t.regex((await alertTexts(auditor.client)).join(), /แก้ไขวันที่รับเรื่อง/)
+  t.regex((await readOpenAlertTexts(auditor.client)).join(), /แก้ไขวันที่รับเรื่อง/)
 })
 
 test('a submitted decision to drop a case that is then signed on paper requires a scan, takes effect at once and raises one alert', async (t) => {
@@ -109,16 +109,19 @@ test('a submitted decision to drop a case that is then signed on paper requires 
   t.is((await hr.client.post(`${decision}/paper`, pens)).status, 422)
   await hr.client.upload(`${decision}/paper`, pens, {...scan, field: 'scan'})
   t.is(await state(), 'closed-no-accusation')
-  t.is((await alertTexts(auditor.client)).length, 1)
+  t.is((await readOpenAlertTexts(auditor.client)).length, 1)
 })
 
 test('an auditor whom a case accuses or names sees none of its alerts', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const staff = async (name: string) => office.account('auditor', await office.official(name, office.treasury))
   const [accused, named, other] = [await staff('ถูก กล่าวหา'), await staff('มีชื่อ ในคำร้อง'), await staff('อื่น ไม่เกี่ยว')]
-  const {record} = await openFourAccountCase(office, accused, {what: `รับเงินร่วมกับ ${named.name}`})
+  const {record} = await openComplaintInMinimalOffice(office, accused, {what: `รับเงินร่วมกับ ${named.name}`})
   await record('screened', dismissComplaintInput)
-  const counts = await Array.fromAsync([accused, named, other], async ({client}) => (await alertTexts(client)).length)
+  const counts = await Array.fromAsync(
+    [accused, named, other],
+    async ({client}) => (await readOpenAlertTexts(client)).length,
+  )
   t.deepEqual(counts, [0, 0, 1])
 })
 
@@ -129,7 +132,7 @@ test('the secretary verifies the dismissal of a case against the chief auditor, 
   await confirmAsSecondPerson(secretary.client, sent)
   t.is(await state(), 'closed-no-accusation')
   t.is((await secretary.client.get(path)).status, 404)
-  t.deepEqual(await alertTexts(auditor.client), [])
+  t.deepEqual(await readOpenAlertTexts(auditor.client), [])
 })
 
 test('dropping a case that mentions the chief auditor needs a second person’s verification, because the chief auditor cannot be alerted', async (t) => {
@@ -157,7 +160,7 @@ test('an order signed by the governor is also offered to the chief auditor for v
 })
 
 test('the case manager can unseal the complainant’s contact details with a recorded reason, but not a sealed file', async (t) => {
-  const {deps, hr, auditor} = await fourAccountOffice(t)
+  const {deps, hr, auditor} = await setUpFourAccountOffice(t)
   const letter = {channel: 'letter', receivedOn: today, title: 'ก', category: 'duty', what: 'ข', signed: 'yes'}
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ')}
   const writer = {name: 'นางสมศรี ร้องจริง', phone: '0811111111'}
@@ -207,7 +210,7 @@ test('HR staff cannot record themselves as the chief auditor’s relative; recor
   const bars = async () =>
     (await deps.db.selectFrom('docketBar').select('id').where('why', '=', 'kin').execute()).length
   t.deepEqual([(await enter(hr)).status, (await enter(clerk)).status, await bars()], [422, 303, 1])
-  t.regex((await alertTexts(auditor.client)).join(), /ข้อมูลญาติของ นายเที่ยง/)
+  t.regex((await readOpenAlertTexts(auditor.client)).join(), /ข้อมูลญาติของ นายเที่ยง/)
   const {entryId} = await deps.db
     .selectFrom('officialEntry')
     .select('entryId')

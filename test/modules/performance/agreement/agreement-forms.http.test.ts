@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Writer} from '#core'
 import {readTable} from '#lib/tables'
-import {indicatorColumns, resultColumns} from '#modules/performance/import/columns.ts'
+import {buildIndicatorImportColumns, resultImportColumns} from '#modules/performance/import/columns.ts'
 import {onceOf} from '../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../support/formats/table-answers.ts'
 import {
   applyTableLayouts,
-  formFile,
   type Layout,
   readCleanTable,
+  readSampleSpreadsheet,
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../support/formats/table-forms.ts'
@@ -42,10 +42,10 @@ async function desk(t: ExecutionContext) {
 once('each sample indicator workbook imports with the expected values', async (t) => {
   const {drafted, inputs, preview} = await desk(t)
   const path = `${await drafted()}/imports/indicators`
-  const wanted = await inputs(path, formFile('76-indicators-control.xlsx'))
+  const wanted = await inputs(path, readSampleSpreadsheet('76-indicators-control.xlsx'))
   t.like(wanted, [{weight: 4000, direction: 'rising'}, {weight: 3000, direction: 'falling'}, {weight: 3000}])
   for (const name of ['77-indicators-official-form', '78-indicators-weight-percent', '79-indicators-total-row'])
-    t.deepEqual(await inputs(path, formFile(`${name}.xlsx`)), wanted, name)
+    t.deepEqual(await inputs(path, readSampleSpreadsheet(`${name}.xlsx`)), wanted, name)
   const steps = (...weights: string[]) =>
     csv('ตัวชี้วัด,น้ำหนัก,หน่วยวัด,1,2,3,4,5', ...weights.map((weight, at) => `งาน ${at},${weight},ระดับ,1,2,3,4,5`))
   t.like(await inputs(path, steps('0.6%', '0.4%')), [{weight: 60}, {weight: 40}], 'targets 1 to 5 are no headings')
@@ -59,8 +59,8 @@ once('filled templates import the same values in every layout and combination of
   const pagePath = await drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${pagePath}/indicators`, each)
   for (const [what, columns] of [
-    ['indicators', indicatorColumns('1-5')],
-    ['6', resultColumns],
+    ['indicators', buildIndicatorImportColumns('1-5')],
+    ['6', resultImportColumns],
   ] as const) {
     if (what === '6') await proposed(pagePath)
     const path = `${pagePath}/imports/${what}`

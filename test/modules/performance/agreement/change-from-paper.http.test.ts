@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {readLastPaperAct} from '../../../support/performance/paper-rounds.ts'
-import {extractFieldError, hrPaperOffice} from '../../../support/personnel/hr-papers.ts'
+import {readLastActionSignedOnPaper} from '../../../support/performance/paper-rounds.ts'
+import {extractFieldError, setUpHrOfficeForPaperEntry} from '../../../support/personnel/hr-papers.ts'
 
 const reason = 'งบประมาณถูกปรับลด'
 const lowered = {target1: '50', target2: '55', target3: '60', target4: '65', target5: '70'}
@@ -10,7 +10,7 @@ const lowered = {target1: '50', target2: '55', target3: '60', target4: '65', tar
  * targets.
  */
 async function changing(t: ExecutionContext, {isProvince = false} = {}) {
-  const office = await hrPaperOffice(t)
+  const office = await setUpHrOfficeForPaperEntry(t)
   const {agreement, send, page, post, provinceId, client} = office
   const path = await agreement({fiscalYear: '2569', ...(isProvince && {kind: 'ministry.province', unitId: provinceId})})
   const signer: Record<string, string> = isProvince ? {signer: 'นายปลัด กระทรวงดี'} : {}
@@ -31,7 +31,7 @@ for (const isProvince of [false, true])
     t.is((await record()).status, 303)
     t.like(await page(path), {editions: [{signedOn: '2026-06-20'}], indicators: [{score: '5.00'}]})
     t.regex(await print(), /20.มิถุนายน/)
-    const {correct, withdraw} = await readLastPaperAct(client, path)
+    const {correct, withdraw} = await readLastActionSignedOnPaper(client, path)
     t.regex(extractFieldError(await send(correct, {doneOn: '1/10/2568', reason}, []), 'doneOn'), /15 ต\.ค\./)
     t.is((await send(correct, {doneOn: '22/6/2569', reason}, [])).status, 303)
     t.is((await page(path)).editions[0].signedOn, '2026-06-22')
@@ -55,7 +55,8 @@ test('an amendment cannot be withdrawn while a later amendment is in draft', asy
   const {path, record, send, client} = await changing(t)
   await record()
   await send(`${path}/change`, {reason}, [])
-  const withdraw = async () => (await send((await readLastPaperAct(client, path)).withdraw, {reason}, [])).status
+  const withdraw = async () =>
+    (await send((await readLastActionSignedOnPaper(client, path)).withdraw, {reason}, [])).status
   t.is(await withdraw(), 409)
   await client.post(`${path}/change/withdrawal`, {version: '1'})
   t.is(await withdraw(), 303)

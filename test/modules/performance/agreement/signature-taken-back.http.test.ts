@@ -8,7 +8,7 @@ import {
   readAgreementPage,
 } from '../../../support/performance/agreements.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../../support/quality/quality.ts'
-import {paperSignatureActions} from '../../../support/services/pen.ts'
+import {createPaperSignatureActions} from '../../../support/services/pen.ts'
 
 const today = '2027-01-25'
 const day = '25/1/2570'
@@ -19,7 +19,7 @@ test('a signature on an agreement or a round’s announcement can be withdrawn u
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const paper = (await submitControlForm(hr, `${path}/proposal`)).location?.replace(/\?.*/, '') ?? ''
   await postExpectingRedirect(t, head.client, `${paper}/signature`, {outcome: 'sign', version: '1'})
-  const pen = paperSignatureActions(t, hr.client, paper, governor.accountId)
+  const pen = createPaperSignatureActions(t, hr.client, paper, governor.accountId)
   await pen.record('sign', day)
   t.is(await pen.takeBack(), 303)
   t.like(await deps.db.selectFrom('agreement').selectAll().executeTakeFirst(), {state: 'proposed', signedOn: null})
@@ -30,7 +30,7 @@ test('a signature on an agreement or a round’s announcement can be withdrawn u
   await postExpectingRedirect(t, hr.client, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')})
   const round = (await readAgreementPage(hr, '/appraisal')).items[0].href
   await postExpectingRedirect(t, hr.client, `${round}/proposal`, {route: 'governor'})
-  const other = paperSignatureActions(
+  const other = createPaperSignatureActions(
     t,
     hr.client,
     (await readAgreementPage(hr, round)).papers[0].href,
@@ -54,7 +54,7 @@ test('a signature on a control report, risk plan or quality report can be withdr
     fields: Record<string, string>,
   ) {
     await office.send(by, `${path}/proposal`)
-    const pen = paperSignatureActions(
+    const pen = createPaperSignatureActions(
       t,
       by.client,
       (await readAgreementPage(by, path)).papers[0].href,
@@ -99,7 +99,7 @@ test('withdrawing a wrongly recorded signature on an agreement change restores t
   })
   const paper = (await submitControlForm(hr, `${path}/proposal`)).location?.replace(/\?.*/, '') ?? ''
   await postExpectingRedirect(t, head.client, `${paper}/signature`, {outcome: 'sign', version: '1'})
-  const pen = paperSignatureActions(t, hr.client, paper, governor.accountId)
+  const pen = createPaperSignatureActions(t, hr.client, paper, governor.accountId)
   const targets = async () => (await readAgreementPage(governor, path)).indicators[0].targets
   await pen.record('sign', day)
   t.is(await pen.takeBack(), 303)

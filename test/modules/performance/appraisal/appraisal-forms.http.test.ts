@@ -6,14 +6,14 @@ import {syncAppraisalsNightly} from '#modules/performance/appraisal/forms.action
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {
   appraisalIndicatorInput,
-  appraisalOffice,
   cultureOfficeName,
   loadOfficialAppraisal,
   moveOfficialToUnit,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
   provinceName,
   runJobsOrFail,
+  setUpAppraisalOffice,
   treasury,
   uniformLevelsInput,
 } from '../../../support/performance/appraisals.ts'
@@ -26,9 +26,9 @@ async function follow(deps: Deps) {
 }
 
 test('the nightly job updates appraisals from the personnel register until they are scored', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, official, colleague, head, otherHead, id} = office
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   t.deepEqual(await follow(deps), {made: 0, changed: 0})
   const scored = await loadOfficialAppraisal(deps, colleague.id)
   await postWithCurrentVersion(t, head.client, `${scored.share()}/indicators`, {
@@ -85,7 +85,7 @@ test('the nightly job updates appraisals from the personnel register until they 
 })
 
 test('results and behaviour have equal weight for an official on probation, and an official away for the whole round has no appraisal', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, id} = office
   const probationer = await insertTestOfficial(deps, id(treasury), {
     enteredOn: '2026-10-01',
@@ -93,16 +93,16 @@ test('results and behaviour have equal weight for an official on probation, and 
   })
   await deps.db.updateTable('official').set({onProbationSince: '2026-10-01'}).where('id', '=', probationer).execute()
   const away = await insertTestOfficial(deps, id(treasury), {status: 'ลาศึกษาต่อ'})
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const {form} = await loadOfficialAppraisal(deps, probationer)
   t.deepEqual([form.resultsWeight, form.behaviourWeight], [5000, 5000])
   t.is(await deps.db.selectFrom('appraisal').select('id').where('officialId', '=', away).executeTakeFirst(), undefined)
 })
 
 test('assigning an appraiser to a unit updates its appraisals, and two people cannot be made to appraise each other', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, id, official, colleague, clerk} = office
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const named = {unitId: id(treasury), fromDay: '1/10/2569', reason: 'หัวหน้าฝ่ายเป็นผู้มอบหมายงาน'}
   t.is((await clerk.post('/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})).status, 403)
   await postAcceptedForm(t, hr, '/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})
@@ -131,10 +131,10 @@ test('assigning an appraiser to a unit updates its appraisals, and two people ca
 })
 
 test('the head of two offices has one appraisal and appraises the staff of both, but not themselves', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, id, head, otherHead, official, somebody} = office
   const other = await somebody(cultureOfficeName, {firstName: 'ดวงใจ', surname: 'งามตา'})
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const acting = {unitId: id(cultureOfficeName), fromDay: '1/10/2569', reason: 'รักษาราชการแทนวัฒนธรรมจังหวัด'}
   await postAcceptedForm(t, hr, '/appraisal/assessors', {...acting, assessor: 'สมศรี บัญชีดี'})
   await runJobsOrFail(t, deps)
@@ -150,7 +150,7 @@ test('the head of two offices has one appraisal and appraises the staff of both,
 })
 
 test('government employees have a round of their own for the whole year', async (t) => {
-  const office = await appraisalOffice(t, {today: '2027-01-15'})
+  const office = await setUpAppraisalOffice(t, {today: '2027-01-15'})
   const {deps, hr, governor, id, head} = office
   const employee = await insertTestOfficial(deps, id(treasury), {
     personnelType: 'พนักงานราชการ',
@@ -264,10 +264,10 @@ async function agreementWith(deps: Deps, unitId: string, ownerOfficialId: string
 }
 
 test('the indicators that an official owns in a signed agreement appear on their appraisal with the reported level', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, official, colleague, head, id} = office
   await agreementWith(deps, id(treasury), official.id)
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const {share} = await loadOfficialAppraisal(deps, official.id)
   const [result] = (await head.client.getJson(share())).json().share.results
   t.like(result, {name: 'ร้อยละการเบิกจ่ายงบลงทุน', weight: '100', target: '60 / 65 / 70 / 75 / 80 ร้อยละ'})

@@ -6,19 +6,19 @@ import {quick} from '../../../support/marks.ts'
 import {person} from '../../../support/people.ts'
 import {
   appraisalIndicatorInput,
-  appraisalOffice,
   loadOfficialAppraisal,
   moveOfficialToUnit,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
   runJobsOrFail,
+  setUpAppraisalOffice,
   uniformLevelsInput,
 } from '../../../support/performance/appraisals.ts'
 
 quick(test)('an appraisal round runs from its announcement to the official’s acknowledgement', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, governor, head, official, colleague, clerk, admin} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const {address: pagePath, share, form} = await loadOfficialAppraisal(deps, official.id)
   t.is(form.assessorId, head.id)
   t.is(form.reviewerOffice, 'governor')
@@ -77,7 +77,7 @@ quick(test)('an appraisal round runs from its announcement to the official’s a
 })
 
 test('the round’s announcement form shows all its errors at once and keeps the input', async (t) => {
-  const {hr, id} = await appraisalOffice(t)
+  const {hr, id} = await setUpAppraisalOffice(t)
   await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')})
   const {items} = (await hr.getJson('/appraisal?year=2570')).json()
   t.is(items.length, 3)
@@ -114,8 +114,8 @@ test('the round’s announcement form shows all its errors at once and keeps the
 })
 
 test('weights that total 99.99, scores above the scale and incomplete appraisal forms are rejected with field errors', async (t) => {
-  const office = await appraisalOffice(t)
-  await openRound(t, office)
+  const office = await setUpAppraisalOffice(t)
+  await openTestAppraisalRound(t, office)
   const {head, official, deps} = office
   const {share} = await loadOfficialAppraisal(deps, official.id)
   const short = await head.client.post(`${share()}/indicators`, {
@@ -139,8 +139,8 @@ test('weights that total 99.99, scores above the scale and incomplete appraisal 
 })
 
 test('when two users score one appraisal at once, the second gets a conflict that shows both scores', async (t) => {
-  const office = await appraisalOffice(t)
-  await openRound(t, office)
+  const office = await setUpAppraisalOffice(t)
+  await openTestAppraisalRound(t, office)
   const {head, official, deps} = office
   const {share} = await loadOfficialAppraisal(deps, official.id)
   await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
@@ -156,10 +156,10 @@ test('when two users score one appraisal at once, the second gets a conflict tha
 })
 
 test('an official who moved mid-round is scored by both heads, weighted by days, and the former head sees only their own segment', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, head, otherHead, official, hr, id} = office
   await moveOfficialToUnit(deps, official.id, id('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'), '2027-01-01')
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const {address: path, share, shares, form} = await loadOfficialAppraisal(deps, official.id)
   t.deepEqual(
     shares.map(({days, assessorId, startsOn, endsOn}) => [assessorId, startsOn, endsOn, days]),
@@ -185,9 +185,9 @@ test('an official who moved mid-round is scored by both heads, weighted by days,
 })
 
 test('HR can name another appraiser, but not the official or someone whom the official appraises', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, head, official, colleague} = office
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   const own = await loadOfficialAppraisal(deps, official.id)
   const assign = async (form: typeof own, assessor: string) => {
     const path = `${form.share()}/assessor`
@@ -205,9 +205,9 @@ test('HR can name another appraiser, but not the official or someone whom the of
 })
 
 test('a reviewer can approve a page of results at once, unless one was rescored after the page was loaded', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, governor, head, official, colleague} = office
-  await openRound(t, office)
+  await openTestAppraisalRound(t, office)
   for (const {id} of [official, colleague]) {
     const {share} = await loadOfficialAppraisal(deps, id)
     await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
@@ -232,9 +232,9 @@ test('a reviewer can approve a page of results at once, unless one was rescored 
 quick(test)(
   'a refusal to sign requires a witness, and the official’s grievance is hidden from the appraiser',
   async (t) => {
-    const office = await appraisalOffice(t)
+    const office = await setUpAppraisalOffice(t)
     const {deps, hr, governor, head, official} = office
-    const round = await openRound(t, office)
+    const round = await openTestAppraisalRound(t, office)
     const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
     await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
     t.is((await head.client.get(`${path}/paper`)).status, 403)
@@ -259,9 +259,9 @@ quick(test)(
 )
 
 test('HR records who signed the printed form, for an official without an account', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, governor, head, official} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
   await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('4'))
@@ -275,9 +275,9 @@ test('HR records who signed the printed form, for an official without an account
 })
 
 test('HR records what superiors signed on paper, and the page shows who signed and who recorded it', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, head, official, colleague, clerk} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
   t.is((await clerk.get(`${share()}/scores`)).status, 404)
   await postWithCurrentVersion(t, hr, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
@@ -330,9 +330,9 @@ test('HR records what superiors signed on paper, and the page shows who signed a
 })
 
 test('paper acknowledgements are recorded in bulk for the selected officials, and the others stay pending', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, governor, head, official, colleague} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   for (const {id} of [official, colleague]) {
     const {address: path, share} = await loadOfficialAppraisal(deps, id)
     await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
@@ -360,9 +360,9 @@ test('paper acknowledgements are recorded in bulk for the selected officials, an
 })
 
 test('each user’s Today page shows their appraisal tasks, and every page is valid HTML', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, governor, head, official} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
   t.regex((await head.client.get('/')).text, /ตกลงตัวชี้วัดกับผู้รับการประเมิน/)
   await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
@@ -409,9 +409,9 @@ test('each user’s Today page shows their appraisal tasks, and every page is va
 })
 
 test('one person has one appraisal for one period, and a round that was never used can be removed', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, id, official} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
   const own = await deps.db
     .selectFrom('appraisalRound')

@@ -5,14 +5,14 @@ import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {scoreAndReviewAppraisal, screeningCommittee} from '../../../support/integrity/screening.ts'
+import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../../support/integrity/screening.ts'
 import {person} from '../../../support/people.ts'
 import {
-  appraisalOffice,
   loadOfficialAppraisal,
-  openRound,
+  openTestAppraisalRound,
   postWithCurrentVersion,
   runJobsOrFail,
+  setUpAppraisalOffice,
 } from '../../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {countQueries} from '../../../support/queries.ts'
@@ -20,9 +20,9 @@ import {countQueries} from '../../../support/queries.ts'
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
 test('HR sees each office’s overdue appraisal steps and can remind the people responsible', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, head, official, clerk} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await deps.db.updateTable('appraisalRound').set({state: 'open'}).where('startsOn', '=', '2027-04-01').execute()
   const page = (await hr.getJson('/appraisal/progress')).json()
   t.regex(page.lead, /รอบที่ 1/, 'the round whose results are awaited, not the one that has just begun')
@@ -56,10 +56,10 @@ test('HR sees each office’s overdue appraisal steps and can remind the people 
 })
 
 test('a result that the screening committee disputes is released only after the dispute is decided', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, head, official, colleague, governor} = office
-  const round = await openRound(t, office)
-  const {committeeId, meetingId, secretary, member, name} = await screeningCommittee(t, office)
+  const round = await openTestAppraisalRound(t, office)
+  const {committeeId, meetingId, secretary, member, name} = await setUpAppraisalScreeningCommittee(t, office)
   const path = await scoreAndReviewAppraisal(t, office, official.id, '4')
   await scoreAndReviewAppraisal(t, office, colleague.id, '5')
   const query = `?round=${idOf(round)}`
@@ -103,9 +103,9 @@ test('a result that the screening committee disputes is released only after the 
 })
 
 test('released results appear in personnel files, and the names with top ratings are published to everyone', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {hr, official, colleague, otherHead, head} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   await scoreAndReviewAppraisal(t, office, colleague.id, '3')
   const honours = `/appraisal/honours?round=${idOf(round)}`
@@ -133,9 +133,9 @@ test('released results appear in personnel files, and the names with top ratings
 })
 
 test('the list of top-rated officials is published without pay rise percentages, but percentages sent through the API are shown and can be removed', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {hr, official} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   await postAcceptedForm(t, hr, `${round}/results`)
   const form = `${round}/honours`
@@ -152,9 +152,9 @@ test('the list of top-rated officials is published without pay rise percentages,
 })
 
 test('a round’s overview pages enforce permissions, are valid HTML and run a constant number of queries', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, governor, admin, official, head, clerk, somebody} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   const query = `round=${idOf(round)}`
   const pages = ['progress', 'waiting', 'calibration', 'calibration?by=assessor', 'scores', 'honours'].map(
@@ -204,9 +204,9 @@ test('a round’s overview pages enforce permissions, are valid HTML and run a c
 })
 
 test('the progress page defaults to the province’s round, even if an agency opened a round later', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {db} = office.deps
-  const id = idOf(await openRound(t, office))
+  const id = idOf(await openTestAppraisalRound(t, office))
   const round = await db.selectFrom('appraisalRound').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const {unitId} = await db.selectFrom('appraisal').select('unitId').executeTakeFirstOrThrow()
   await db
@@ -217,9 +217,9 @@ test('the progress page defaults to the province’s round, even if an agency op
 })
 
 test('the announcement of top ratings cannot use a number issued to another document, and a number far ahead requires confirmation', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {hr, official} = office
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   await postAcceptedForm(t, hr, `${round}/results`)
   await hr.postJson('/registers', {})
@@ -236,9 +236,9 @@ test('the announcement of top ratings cannot use a number issued to another docu
 })
 
 test('each list of a round is exported by a job', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr} = office
-  const list = `round=${idOf(await openRound(t, office))}`
+  const list = `round=${idOf(await openTestAppraisalRound(t, office))}`
   for (const name of ['waiting', 'calibration', 'scores']) {
     const job = await postAcceptedForm(t, hr, `/appraisal/${name}/export`, {form: 'xlsx', list})
     await runJobs(deps)
@@ -247,10 +247,10 @@ test('each list of a round is exported by a job', async (t) => {
 })
 
 test('an HR officer reads the committee’s reasons on their own appraisal only after the result is released', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, official} = office
-  const round = await openRound(t, office)
-  const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
+  const round = await openTestAppraisalRound(t, office)
+  const {committeeId, meetingId, secretary} = await setUpAppraisalScreeningCommittee(t, office)
   const officialId = await insertTestOfficial(deps, office.id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'บุคคล'})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), officialId})
   const appraised = office.nobody.as(cookie)

@@ -8,8 +8,13 @@ import {
   postExpectingRedirect,
   readAgreementPage,
 } from '../../../support/performance/agreements.ts'
-import {readLastPaperAct, sendWithScan} from '../../../support/performance/paper-rounds.ts'
-import {download, downloadWordText, fetchPageHtml, resultsOffice} from '../../../support/performance/period-results.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
+import {
+  download,
+  downloadWordText,
+  fetchPageHtml,
+  setUpAgreementResultsOffice,
+} from '../../../support/performance/period-results.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
 const reason = 'หลักฐานรองรับเพียงร้อยละ 80'
@@ -17,7 +22,7 @@ const paper = {doneOn: '20/10/2570', signer: 'นายลงนาม ด้ว
 
 /** Sets up a completed fiscal year for which the treasury has reported full marks. */
 async function reportedYear(t: ExecutionContext) {
-  const office = await resultsOffice(t)
+  const office = await setUpAgreementResultsOffice(t)
   const {deps, hr, head} = office
   const path = await office.signed()
   setToday(deps, '2027-11-05')
@@ -139,7 +144,7 @@ test('a year-end score sheet recorded from paper takes its actual date, and can 
     (await sendWithScan(hr.client, `${closing}/from-paper`, {...paper, doneOn})).status
   t.deepEqual([await record('20/9/2570'), await record('20/10/2570')], [422, 303])
   await assess('80')
-  const {correct, withdraw} = await readLastPaperAct(hr.client, closing)
+  const {correct, withdraw} = await readLastActionSignedOnPaper(hr.client, closing)
   await sendWithScan(hr.client, correct, {...paper, doneOn: '22/10/2570', reason}, [])
   t.regex(await notice(), /5\.00.*ด้วยปากกา.*22.ตุลาคม/s)
   t.deepEqual(await scores(), ['5.00'])

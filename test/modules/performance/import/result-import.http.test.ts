@@ -6,14 +6,14 @@ import {
   postExpectingRedirect,
   readAgreementPage,
 } from '../../../support/performance/agreements.ts'
-import {caseCountIndicatorInput, resultsOffice} from '../../../support/performance/period-results.ts'
+import {caseCountIndicatorInput, setUpAgreementResultsOffice} from '../../../support/performance/period-results.ts'
 import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../support/services/sent-tables.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const spending = agreementIndicatorInputs[0]?.name
 
 async function importing(t: ExecutionContext) {
-  const {clerk, measured, signedOnPaper, send} = await resultsOffice(t)
+  const {clerk, measured, signedOnPaper, send} = await setUpAgreementResultsOffice(t)
   const path = await measured()
   await signedOnPaper(path)
   const preview = async (lines: string[], period = 6) =>

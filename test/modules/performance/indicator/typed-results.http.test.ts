@@ -9,7 +9,7 @@ import {
   outdatedNoticePattern,
   postResultsGrid,
   previewResultsImport,
-  resultsOffice,
+  setUpAgreementResultsOffice,
 } from '../../../support/performance/period-results.ts'
 
 const typed = {value1: '100', value2: '19', value3: 'yes'}
@@ -19,7 +19,7 @@ const typed = {value1: '100', value2: '19', value3: 'yes'}
  * agency reports.
  */
 async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
-  const office = await resultsOffice(t)
+  const office = await setUpAgreementResultsOffice(t)
   const {hr, step, governor, id, drafted, measured, signedOnPaper, send, deps} = office
   const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
@@ -125,7 +125,7 @@ test('a report verified by its own submitter is marked as self-verified on pages
 })
 
 test('marking a reported result as not yet due needs confirmation, and the total score states how much indicator weight it leaves out', async (t) => {
-  const {hr, clerk, governor, id, measured, signedOnPaper, send, step} = await resultsOffice(t)
+  const {hr, clerk, governor, id, measured, signedOnPaper, send, step} = await setUpAgreementResultsOffice(t)
   await signedOnPaper(await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')}))
   const path = await measured()
   const report = await signedOnPaper(path)

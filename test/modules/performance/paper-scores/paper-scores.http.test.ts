@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {recordKinds} from '#core'
-import {readableNationalId} from '#modules/personnel'
+import {tryDecryptNationalId} from '#modules/personnel'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
@@ -15,13 +15,17 @@ import {
   treasury,
   uniformLevelsInput,
 } from '../../../support/performance/appraisals.ts'
-import {paperRound, readLastPaperAct, sendWithScan} from '../../../support/performance/paper-rounds.ts'
+import {
+  readLastActionSignedOnPaper,
+  sendWithScan,
+  setUpAppraisalRoundOnPaper,
+} from '../../../support/performance/paper-rounds.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const told = {doneOn: '20/4/2570'}
 
 async function announcedRound(t: ExecutionContext, today?: string) {
-  const office = await paperRound(t, today)
+  const office = await setUpAppraisalRoundOnPaper(t, today)
   const upload = (rows: string[], by: Client = office.hr) => {
     const bytes = Buffer.from(['ชื่อ-สกุล,คะแนนรวม,ระดับผลการประเมิน,เลขประจำตัวประชาชน', ...rows].join('\n'))
     return by.upload(`${office.path}/paper-scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes})
@@ -44,7 +48,7 @@ async function announcedRound(t: ExecutionContext, today?: string) {
 test('imported appraisal scores are recorded as announced to the officials on the stated date, and need no further approval steps', async (t) => {
   const {deps, hr, official, colleague, path, preview, row, filed} = await announcedRound(t)
   const file = await deps.db.selectFrom('official').selectAll().where('id', '=', colleague.id).execute()
-  const nationalId = file.map((each) => readableNationalId(deps.keys, each))
+  const nationalId = file.map((each) => tryDecryptNationalId(deps.keys, each))
   const {at, apply} = await preview(['วีระ ขยันยิ่ง,91.5,ดีเด่น,', `,๗๕,,${nationalId}`])
   t.deepEqual(await htmlProblems((await hr.get(at)).text), [])
   t.is((await hr.get(`${path}/paper-scores/example.xlsx`)).status, 200)
@@ -80,7 +84,7 @@ test('invalid rows of a score workbook are rejected with a reason, and the valid
     ['มานะ อดทน,80,,', /หลายคน/],
     ['ปิติ รับจ้าง,80,,', /ประเภทบุคลากร/],
     ['สมใจ งานบุคคล,99,,', /ของตนเอง/],
-    [`ใครเอ่ย อีกคน,80,,${readableNationalId(deps.keys, file)}`, /ชื่อไม่ตรง/],
+    [`ใครเอ่ย อีกคน,80,,${tryDecryptNationalId(deps.keys, file)}`, /ชื่อไม่ตรง/],
     ['ชูใจ รักวัฒนธรรม,101,,', /มากกว่าหนึ่งแถว.*100/],
     ['ชูใจ รักวัฒนธรรม,70,ดีเด่น,', /ช่วงคะแนนที่ประกาศ/],
   ] as const
@@ -97,7 +101,12 @@ test('an imported score or its date can be corrected, and a score for the wrong 
   await (await preview(['วีระ ขยันยิ่ง,91.5,,'])).apply()
   t.regex(await filed(), /91\.50/)
   t.notRegex(await filed(), /61\.50/)
-  await sendWithScan(hr, (await readLastPaperAct(hr, path)).correct, {doneOn: '2/4/2570', reason: 'พิมพ์ผิด'}, [])
+  await sendWithScan(
+    hr,
+    (await readLastActionSignedOnPaper(hr, path)).correct,
+    {doneOn: '2/4/2570', reason: 'พิมพ์ผิด'},
+    [],
+  )
   const {form, address} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {score: 9150, toldOn: '2027-04-02'})
   t.is((await official.client.post(`${address}/withdrawal`, {reason: 'ไม่ชอบ'})).status, 403)
@@ -139,7 +148,7 @@ test('results cannot be imported before the round ends, and an agency’s HR can
     unitId: id(treasury),
     officialId: await insertTestOfficial(deps, id(treasury)),
   })
-  t.is(await readLastPaperAct(nobody.as(cookie), path), undefined)
+  t.is(await readLastActionSignedOnPaper(nobody.as(cookie), path), undefined)
 })
 
 test('the uploader of a score workbook and its scan loses access to both after leaving HR', async (t) => {

@@ -15,9 +15,9 @@ import {
   download,
   fetchPageHtml,
   postResultsGrid,
-  resultsOffice,
+  setUpAgreementResultsOffice,
 } from '../../../support/performance/period-results.ts'
-import {responsibilityHolder, setUpDepartures} from '../../../support/personnel/departures.ts'
+import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/personnel/departures.ts'
 import {setRetirementDate} from '../../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
@@ -33,7 +33,7 @@ const idIn = (path: string) => path.split('/').at(-1) ?? ''
  * Sets up an office in August 2570, with the first of the province's three indicators cascaded to the treasury office.
  */
 async function august(t: ExecutionContext) {
-  const office = await resultsOffice(t)
+  const office = await setUpAgreementResultsOffice(t)
   const {hr, id, deps, measured} = office
   const on = (day: string) => Object.assign(deps.clock, {today: () => day})
   const province = await measured({kind: 'ministry.province', unitId: id(provinceName)})
@@ -373,7 +373,7 @@ for (const way of ['handover', 'renewal'])
     await renew()
     if (way === 'handover') {
       const {pass} = await (await setUpDepartures(t, office, hr.client)).kind('performance', 'indicator')
-      await pass((await rowsOf(agency))[2]!.id, responsibilityHolder(from), responsibilityHolder(to))
+      await pass((await rowsOf(agency))[2]!.id, buildTestResponsibilityHolder(from), buildTestResponsibilityHolder(to))
     } else {
       await setOwner(agency, 'มานะ ใจดี')
       await renew()

@@ -5,7 +5,7 @@ import {
   postExpectingRedirect,
   readAgreementPage,
 } from '../../../support/performance/agreements.ts'
-import {readLastPaperAct, sendWithScan} from '../../../support/performance/paper-rounds.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
 
 test('an agency’s report recorded from paper counts as submitted on the date of its letter, until it is reopened', async (t) => {
   const {deps, hr, head, drafted} = await agreementOffice(t, {today: '2027-04-20'})
@@ -22,12 +22,12 @@ test('an agency’s report recorded from paper counts as submitted on the date o
   t.deepEqual([await record({doneOn: '10/3/2570'}), await record({}, head), await record()], [422, 403, 303])
   const row = () => deps.db.selectFrom('agreementReport').selectAll().where('period', '=', 6).executeTakeFirstOrThrow()
   t.is((await row()).sentOn, '2027-04-10')
-  await sendWithScan(hr.client, (await readLastPaperAct(hr.client, path)).correct, {
+  await sendWithScan(hr.client, (await readLastActionSignedOnPaper(hr.client, path)).correct, {
     ...letter,
     doneOn: '1/4/2570',
     reason: 'ผิด',
   })
   t.is((await row()).sentOn, '2027-04-01')
   await sendWithScan(hr.client, `${report}/reopening`, {reason: 'ผิดหน่วยงาน'}, [])
-  t.is((await readLastPaperAct(hr.client, path)).doneOn, '2026-10-15')
+  t.is((await readLastActionSignedOnPaper(hr.client, path)).doneOn, '2026-10-15')
 })

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {htmlProblems} from '../../../support/html.ts'
 import {readAgreementPage} from '../../../support/performance/agreements.ts'
-import {postResultsGrid, resultsOffice} from '../../../support/performance/period-results.ts'
+import {postResultsGrid, setUpAgreementResultsOffice} from '../../../support/performance/period-results.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const complete = {value1: '82.37', value2: '22', value3: 'yes'}
 
 test('the governor cannot see a report’s content before it is submitted or after it is returned', async (t) => {
-  const {hr, clerk, governor, measured, signedOnPaper, step, send, deps} = await resultsOffice(t)
+  const {hr, clerk, governor, measured, signedOnPaper, step, send, deps} = await setUpAgreementResultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
   await postResultsGrid(clerk, report, complete)
@@ -45,7 +45,7 @@ test('the governor cannot see a report’s content before it is submitted or aft
 })
 
 test('a report goes from draft to submitted, and is then verified or returned by HR', async (t) => {
-  const {hr, head, clerk, governor, measured, signedOnPaper, step, send} = await resultsOffice(t)
+  const {hr, head, clerk, governor, measured, signedOnPaper, step, send} = await setUpAgreementResultsOffice(t)
   const report = await signedOnPaper(await measured())
   const state = async () => (await readAgreementPage(clerk, report)).state
   const source = async () => (await readAgreementPage(governor, '/agreements/dashboard')).shown.source
@@ -73,7 +73,7 @@ test('a report goes from draft to submitted, and is then verified or returned by
 })
 
 test('nobody in HR verifies the report on an agreement of their own', async (t) => {
-  const {hr, signed, step, send, deps} = await resultsOffice(t)
+  const {hr, signed, step, send, deps} = await setUpAgreementResultsOffice(t)
   const report = `${await signed()}/reports/6`
   await postResultsGrid(hr, report, complete)
   await send(hr, report)
@@ -87,7 +87,7 @@ test('nobody in HR verifies the report on an agreement of their own', async (t) 
 })
 
 test('a report submitted by an older release of Mukda still shows the same results', async (t) => {
-  const {clerk, signed, send, deps} = await resultsOffice(t)
+  const {clerk, signed, send, deps} = await setUpAgreementResultsOffice(t)
   const report = `${await signed()}/reports/6`
   await postResultsGrid(clerk, report, complete)
   await send(clerk, report)

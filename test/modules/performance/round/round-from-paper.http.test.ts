@@ -4,13 +4,13 @@ import {htmlProblems} from '../../../support/html.ts'
 import {runJobsOrFail} from '../../../support/performance/appraisals.ts'
 import {
   paperAnnouncementInput,
-  paperRound,
-  readLastPaperAct,
+  readLastActionSignedOnPaper,
   sendWithScan,
+  setUpAppraisalRoundOnPaper,
 } from '../../../support/performance/paper-rounds.ts'
 
 test('a round that was announced on paper in time is never shown as late', async (t) => {
-  const {hr, official, path, announce, row} = await paperRound(t)
+  const {hr, official, path, announce, row} = await setUpAppraisalRoundOnPaper(t)
   t.is((await hr.getJson(path)).json().late.tone, 'info')
   t.is((await announce({}, [])).status, 422)
   t.is((await announce({doneOn: '25/9/2570'})).status, 422)
@@ -25,15 +25,18 @@ test('a round that was announced on paper in time is never shown as late', async
 })
 
 test('a round’s announcement can be corrected at any time, but withdrawn only until the round has appraisal forms', async (t) => {
-  const {deps, hr, path, announce, row} = await paperRound(t)
+  const {deps, hr, path, announce, row} = await setUpAppraisalRoundOnPaper(t)
   await announce()
-  t.is((await sendWithScan(hr, (await readLastPaperAct(hr, path)).withdraw, {reason: 'ผิดรอบ'}, [])).status, 303)
+  t.is(
+    (await sendWithScan(hr, (await readLastActionSignedOnPaper(hr, path)).withdraw, {reason: 'ผิดรอบ'}, [])).status,
+    303,
+  )
   t.like(await row(), {state: 'draft', announcedOn: null})
   t.notRegex((await hr.get(`${path}/print`)).text, /25 กันยายน/)
   await announce()
   await postAcceptedForm(t, hr, `${path}/forms`)
   await runJobsOrFail(t, deps)
-  const {correct, withdraw} = await readLastPaperAct(hr, path)
+  const {correct, withdraw} = await readLastActionSignedOnPaper(hr, path)
   t.regex((await sendWithScan(hr, withdraw, {reason: 'ผิดรอบ'}, [])).text, /มีแบบประเมินแล้ว/)
   const right = {...paperAnnouncementInput, doneOn: '5/10/2569', reason: 'พิมพ์ผิด'}
   t.is((await sendWithScan(hr, correct, {...right, paperNumber: ''}, [])).status, 422)

@@ -5,12 +5,12 @@ import {newId} from '#lib'
 import {retirementCountTasks} from '#modules/personnel/tasks.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
-import {readLivePageLines, setRecordsBeginDate} from '../../../support/services/live.ts'
+import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
-type Desk = Awaited<ReturnType<typeof hrDesk>>
+type Desk = Awaited<ReturnType<typeof setUpPersonnelOrderOffice>>
 
 const listPath = '/personnel/officials/retirements'
 
@@ -19,7 +19,7 @@ const listPath = '/personnel/officials/retirements'
  */
 async function readCount({deps, province}: Desk, page: string, year: number, label: string) {
   const later = {...deps, clock: {...deps.clock, today: () => '2028-10-05'}}
-  const lines = await readLivePageLines({deps: later, province}, page, year)
+  const lines = await readGeneratedReportLines({deps: later, province}, page, year)
   return Number(
     lines
       ?.find((line) => line.startsWith(`${label} |`))
@@ -33,7 +33,7 @@ const countInReport = (desk: Desk, year: number, action = 'retire') =>
   readCount(desk, 'hr-report', year, translator('th')(`order.kind.${action}`))
 
 test('all pages, documents and exports assign a retirement to the same fiscal year, even if no retirement order was recorded', async (t) => {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, hr, treasury, page} = desk
   await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
   for (const retiresOn of ['2027-04-01', '2027-09-30', '2027-10-01', '2027-10-02']) {
@@ -65,7 +65,7 @@ test('all pages, documents and exports assign a retirement to the same fiscal ye
 
 for (const kind of ['retire', 'resign', 'move-out'])
   test(`a departure by a ${kind} order that takes effect on 1 October is reported once, in the fiscal year that has just ended`, async (t) => {
-    const desk = await hrDesk(t)
+    const desk = await setUpPersonnelOrderOffice(t)
     const {deps, treasury, official} = desk
     await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
     await insertTestOfficial(deps, treasury, {})
@@ -79,7 +79,7 @@ for (const kind of ['retire', 'resign', 'move-out'])
 
 for (const kind of ['resign', 'move-out', 'end-contract', 'probation-failed', 'put-out', 'secret'] as const)
   test(`opening and closing headcounts reconcile with an imported new official, a retirement without an order and a departure: ${kind}`, async (t) => {
-    const desk = await hrDesk(t)
+    const desk = await setUpPersonnelOrderOffice(t)
     const {deps, treasury} = desk
     await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
     await insertTestOfficial(deps, treasury, {})
@@ -96,11 +96,11 @@ for (const kind of ['resign', 'move-out', 'end-contract', 'probation-failed', 'p
     t.is(await read('ยอดยกมา', 2571), 2)
     t.is(await readCount(desk, 'structure', 2571, 'รวม'), 2)
     const october = {...deps, clock: {...deps.clock, today: () => '2027-10-01'}}
-    t.regex(String(await readLivePageLines({...desk, deps: october}, 'hr-plan', 2571)), /จากบุคลากร 2 คน/)
+    t.regex(String(await readGeneratedReportLines({...desk, deps: october}, 'hr-plan', 2571)), /จากบุคลากร 2 คน/)
   })
 
 test('an official who transfers out of the province and back is reported as both a departure and an arrival', async (t) => {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   await setRecordsBeginDate(desk.deps, 'records.personnel', '2025-10-01')
   const otherOffice = 'จังหวัดนครพนม'
   await desk.inForce({kind: 'move-out'}, {otherOffice})
@@ -113,7 +113,7 @@ test('an official who transfers out of the province and back is reported as both
 })
 
 test('the HR plan counts the post of a retiree as vacant from the retirement date, also without an order', async (t) => {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, hr, treasury} = desk
   for (const [positionNumber, birthDate] of Object.entries({901: '1967-03-01', 902: '1988-03-05'})) {
     await hr.postJson('/personnel/positions', positionInput(treasury, {number: positionNumber}))
@@ -122,7 +122,7 @@ test('the HR plan counts the post of a retiree as vacant from the retirement dat
     await deps.db.updateTable('official').set({positionId: post[0]?.id}).where('id', '=', id).execute()
   }
   const readPlanOn = (day: string) =>
-    readLivePageLines({...desk, deps: {...deps, clock: {...deps.clock, today: () => day}}}, 'hr-plan', 2570)
+    readGeneratedReportLines({...desk, deps: {...deps, clock: {...deps.clock, today: () => day}}}, 'hr-plan', 2570)
   t.true((await readPlanOn('2027-09-30'))?.includes('ข้าราชการ | 2 | 2 | 0'))
   t.true((await readPlanOn('2027-10-01'))?.includes('ข้าราชการ | 2 | 1 | 1'))
 })

@@ -2,22 +2,22 @@ import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
 import {
-  atWork,
+  atWorkStatus,
   firstMoveDateSql,
-  isOutOfService,
   isOutOfServiceOn,
   leftService,
   listMoveDates,
   loadLastServiceDayLookup,
   loadServiceTimeline,
-  suspended,
+  outOfServiceCondition,
+  suspendedStatus,
 } from '#modules/personnel'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 
 const days = ['2026-10-01', '2026-10-02', '2026-10-03', '2026-10-04']
 
 test('SQL queries and in-memory functions agree on who is out of service and who has moved, for any personnel history', async (t) => {
-  const {deps, official, named, province} = await hrDesk(t)
+  const {deps, official, named, province} = await setUpPersonnelOrderOffice(t)
   const {db} = deps
   const agency = await db
     .selectFrom('unit')
@@ -47,7 +47,7 @@ test('SQL queries and in-memory functions agree on who is out of service and who
     validFrom: fc.constantFrom(null, ...days),
     supersededAt: fc.constantFrom(null, null, null, recordedAt),
     pending: fc.constantFrom(0, 1),
-    status: fc.constantFrom(atWork, leftService, suspended),
+    status: fc.constantFrom(atWorkStatus, leftService, suspendedStatus),
     unit,
   })
   const property = fc.asyncProperty(fc.array(change, {maxLength: 7}), unit, async (changes, awayFrom) => {
@@ -69,7 +69,7 @@ test('SQL queries and in-memory functions agree on who is out of service and who
       const {out, moved, away} = await db
         .selectFrom('official')
         .select([
-          isOutOfService(officialId, since).as('out'),
+          outOfServiceCondition(officialId, since).as('out'),
           firstMoveDateSql(officialId, since).as('moved'),
           firstMoveDateSql(officialId, since, awayFrom.id).as('away'),
         ])
@@ -84,7 +84,7 @@ test('SQL queries and in-memory functions agree on who is out of service and who
 })
 
 test('a future secondment yields two upcoming moves, out and back, and does not end the official’s service in the home unit', async (t) => {
-  const {deps, official, named, treasury, inForce} = await hrDesk(t)
+  const {deps, official, named, treasury, inForce} = await setUpPersonnelOrderOffice(t)
   await inForce(
     {kind: 'second', effectiveOn: '1/3/2570'},
     {toUnitId: named('สำนักงานจังหวัดมุกดาหาร').id, untilOn: '31/3/2570'},

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {anyTable, type Deps} from '#core'
+import {asUntypedDatabase, type Deps} from '#core'
 import {newId} from '#lib'
 import {officialReferences} from '#modules/personnel/duplicate/references.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
@@ -12,8 +12,12 @@ import {exampleProvince, seeded} from '../../../support/example.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {person, signedInClient} from '../../../support/people.ts'
-import {appraisalOffice, loadOfficialAppraisal, openRound} from '../../../support/performance/appraisals.ts'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {
+  loadOfficialAppraisal,
+  openTestAppraisalRound,
+  setUpAppraisalOffice,
+} from '../../../support/performance/appraisals.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
@@ -36,14 +40,14 @@ async function confirm(hr: Client, path: string) {
 async function naming({db}: Deps, id: string): Promise<string[]> {
   const found = []
   for (const {table, column} of officialReferences) {
-    const rows = anyTable(db).selectFrom(table as 'any')
+    const rows = asUntypedDatabase(db).selectFrom(table as 'any')
     if (await rows.select(column).where(column, 'like', `%${id}%`).executeTakeFirst()) found.push(`${table}.${column}`)
   }
   return found
 }
 
 test('merging two personnel files moves history, orders, documents and the account, and redirects the old URL', async (t) => {
-  const {deps, hr, as, treasury, official, page, inForce, file} = await hrDesk(t)
+  const {deps, hr, as, treasury, official, page, inForce, file} = await setUpPersonnelOrderOffice(t)
   await postOfficialCorrection(hr, official.id, {phone: ''})
   const other = await insertOfficialFromForm(deps, 2, treasury, {phone: '042-222-222', positionSince: '1/10/2560'})
   const order = await inForce({}, {officialId: other.id, toSalary: '26,000'})
@@ -87,7 +91,7 @@ test('merging two personnel files moves history, orders, documents and the accou
 })
 
 test('merging the two files of a returning official gives two periods of service, whichever file survives', async (t) => {
-  const {deps, hr, treasury, file} = await hrDesk(t)
+  const {deps, hr, treasury, file} = await setUpPersonnelOrderOffice(t)
   for (const number of [2, 4]) {
     const old = await insertOfficialFromForm(deps, number, treasury, {positionSince: '1/10/2555', salary: '18,000'})
     await postOfficialCorrection(hr, old.id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2560'})
@@ -102,7 +106,7 @@ test('merging the two files of a returning official gives two periods of service
 })
 
 test('a merger of incompatible files is rejected with advice on what to do', async (t) => {
-  const {deps, hr, as, treasury, official, page, file} = await hrDesk(t)
+  const {deps, hr, as, treasury, official, page, file} = await setUpPersonnelOrderOffice(t)
   await as({officialId: official.id})
   const withAccount = await insertOfficialFromForm(deps, 2, treasury)
   await as({officialId: withAccount.id})
@@ -130,7 +134,7 @@ test('a merger of incompatible files is rejected with advice on what to do', asy
 })
 
 test('only the head of HR can merge or void files, but not their own file or a file changed since the preview', async (t) => {
-  const {deps, hr, as, named, treasury, official, page, file} = await hrDesk(t)
+  const {deps, hr, as, named, treasury, official, page, file} = await setUpPersonnelOrderOffice(t)
   const other = await insertOfficialFromForm(deps, 2, treasury)
   const paths = [merger(official.id, other.id), merger(other.id, official.id), voiding(other.id)]
   for (const [who, status] of [
@@ -151,7 +155,7 @@ test('only the head of HR can merge or void files, but not their own file or a f
 })
 
 test('when both files appear in one order, the surviving file’s entry is kept, and the preview says so', async (t) => {
-  const {deps, hr, treasury, official, page, draft, enforce, file} = await hrDesk(t)
+  const {deps, hr, treasury, official, page, draft, enforce, file} = await setUpPersonnelOrderOffice(t)
   const other = await insertOfficialFromForm(deps, 2, treasury)
   const order = await draft({}, {toSalary: '26,000'})
   await hr.post(`${order}/lines`, {officialId: other.id, toSalary: '27,000'})
@@ -163,7 +167,7 @@ test('when both files appear in one order, the surviving file’s entry is kept,
 })
 
 test('an order issued before a merger still shows its salary to HR', async (t) => {
-  const {deps, hr, as, treasury, official, page} = await hrDesk(t)
+  const {deps, hr, as, treasury, official, page} = await setUpPersonnelOrderOffice(t)
   const other = await insertOfficialFromForm(deps, 2, treasury)
   const order = (await hr.post('/personnel/orders', {kind: 'salary', subject: 'เลื่อน', effectiveOn: '10/1/2570'}))
     .location
@@ -180,7 +184,7 @@ test('an order issued before a merger still shows its salary to HR', async (t) =
 })
 
 test('a merger drops an unscored appraisal in favour of the other file’s, and is rejected if both are scored', async (t) => {
-  const office = await appraisalOffice(t)
+  const office = await setUpAppraisalOffice(t)
   const {deps, hr, official} = office
   const {unitId} = await deps.db
     .selectFrom('official')
@@ -188,7 +192,7 @@ test('a merger drops an unscored appraisal in favour of the other file’s, and 
     .where('id', '=', official.id)
     .executeTakeFirstOrThrow()
   const other = await insertTestOfficial(deps, unitId, {firstName: 'วีระ', surname: 'ขยันยิ่ง'})
-  const round = await openRound(t, office)
+  const round = await openTestAppraisalRound(t, office)
   const {form} = await loadOfficialAppraisal(deps, other)
   const own = (await loadOfficialAppraisal(deps, official.id)).form
   await deps.db.updateTable('appraisal').set({state: 'told', toldOn: '2027-04-05'}).execute()
@@ -239,7 +243,7 @@ test('a case officer loses access to a docket immediately when a merger shows th
 })
 
 test('voiding a file deletes it with its documents, frees its national ID, and redirects its URL to the reason', async (t) => {
-  const {deps, hr, as, treasury, official, file} = await hrDesk(t)
+  const {deps, hr, as, treasury, official, file} = await setUpPersonnelOrderOffice(t)
   await hr.upload(`${officials}/${official.id}/documents`, {}, scan)
   const licence = await hr.upload(`${officials}/${official.id}/entries/licence`, {licence: 'ใบขับขี่'}, scan)
   t.is(licence.status, 303)
@@ -257,7 +261,7 @@ test('voiding a file deletes it with its documents, frees its national ID, and r
 })
 
 test('a file that an order or an account references cannot be voided', async (t) => {
-  const {deps, hr, official, draft, file} = await hrDesk(t)
+  const {deps, hr, official, draft, file} = await setUpPersonnelOrderOffice(t)
   await draft({}, {toSalary: '26,000'})
   await person(deps, {officialId: official.id})
   const {status, text} = await confirm(hr, voiding(official.id))

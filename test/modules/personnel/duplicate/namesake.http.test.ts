@@ -7,7 +7,7 @@ import {consoleCaller} from '../../../support/console.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
@@ -22,12 +22,12 @@ const left = {status: 'พ้นจากราชการ', firstName: 'กล
 const fromPage = (...args: Parameters<typeof newOfficialInput>) => ({...newOfficialInput(...args), submission: newId()})
 
 test('an API client can add an official with an existing name and birth date without confirmation', async (t) => {
-  const {hr, treasury} = await hrDesk(t)
+  const {hr, treasury} = await setUpPersonnelOrderOffice(t)
   t.is((await hr.post(officials, newOfficialInput(2, treasury))).status, 303)
 })
 
 test('an existing name and birth date under another national ID needs one confirmation, which links to the existing file', async (t) => {
-  const {hr, treasury, official} = await hrDesk(t)
+  const {hr, treasury, official} = await setUpPersonnelOrderOffice(t)
   const asked = await hr.post(officials, fromPage(2, treasury, {title: 'ว่าที่ร้อยตรี'}))
   t.is(asked.status, 422)
   t.regex(asked.text, /ชื่อ นามสกุล และวันเกิดตรงกันอยู่แล้ว/)
@@ -55,7 +55,7 @@ test('an existing name and birth date under another national ID needs one confir
 })
 
 test('a clerk is warned of a duplicate in another agency without seeing any details of that file', async (t) => {
-  const {deps, as, named, treasury} = await hrDesk(t)
+  const {deps, as, named, treasury} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id, left)
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
   for (const number of [2, 3]) {
@@ -67,7 +67,7 @@ test('a clerk is warned of a duplicate in another agency without seeing any deta
 })
 
 test('adding a former official offers their old file and a reinstatement order (บรรจุกลับ), which returns them to service', async (t) => {
-  const {deps, hr, treasury, page, inForce, file} = await hrDesk(t)
+  const {deps, hr, treasury, page, inForce, file} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const start = `/personnel/orders/new?kind=instate&official=${id}`
   for (const number of [2, 3]) {
@@ -95,7 +95,7 @@ test('adding a former official offers their old file and a reinstatement order (
 })
 
 test('an order for a returning official is labelled as a reinstatement (บรรจุกลับ) on its page, in lists and in the personnel file', async (t) => {
-  const {deps, hr, treasury, page, inForce} = await hrDesk(t)
+  const {deps, hr, treasury, page, inForce} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const order = await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   const {lead, lines} = await page(order)
@@ -111,7 +111,7 @@ test('an order for a returning official is labelled as a reinstatement (บร�
 })
 
 test('an order’s memorandum says reinstatement (บรรจุกลับ) for returning officials, unless it was submitted with older wording', async (t) => {
-  const {deps, hr, treasury, official, draft} = await hrDesk(t)
+  const {deps, hr, treasury, official, draft} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   const memo = (frozen?: Record<string, string>) => orderApproval.draw(deps.db, order.split('/').at(-1) ?? '', frozen)
@@ -128,7 +128,7 @@ test('an order’s memorandum says reinstatement (บรรจุกลับ) f
 })
 
 test('an import warns of a namesake in the register or in the workbook, and of a return to service without an order', async (t) => {
-  const {deps, treasury} = await hrDesk(t)
+  const {deps, treasury} = await setUpPersonnelOrderOffice(t)
   await insertOfficialFromForm(deps, 2, treasury, left)
   const twin = {firstName: 'ฝาแฝด', surname: 'ใจดี'}
   const bytes = await buildPersonnelWorkbook([

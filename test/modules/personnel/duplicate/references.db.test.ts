@@ -24,20 +24,24 @@ const foreignKeysOf = async (db: Kysely<Database>) =>
       k."table" as target from sqlite_schema t, pragma_foreign_key_list(t.name) k where t.type = 'table'`.execute(db)
   ).rows
 
-once('every database column that refers to an official is in the list of columns to update when personnel files are merged', async (t) => {
-  const db = await freshDatabase(t)
-  const all = await columnsOf(db)
-  const referring = (await foreignKeysOf(db)).filter(({target}) => target === 'official').map(nameOf)
-  const named = all.filter(({column}) => /(^|_)official_ids?$/.test(column)).map(nameOf)
-  t.true(named.length > 10 && referring.length > 10)
-  const missing = [...new Set([...named, ...referring])].filter((name) => !listed.has(name))
-  t.deepEqual(missing, [], advice)
-  t.deepEqual([...listed.difference(new Set(all.map(nameOf)))], [], 'these are not in the schema')
-  const stuck = [...officialReferences.filter(({group}) => group === 'uncleared'), ...unchangedOfficialReferences].map(
-    nameOf,
-  )
-  t.deepEqual([...new Set(stuck).intersection(new Set(referring))], [], 'their foreign key would stop a merger')
-})
+once(
+  'every database column that refers to an official is in the list of columns to update when personnel files are merged',
+  async (t) => {
+    const db = await freshDatabase(t)
+    const all = await columnsOf(db)
+    const referring = (await foreignKeysOf(db)).filter(({target}) => target === 'official').map(nameOf)
+    const named = all.filter(({column}) => /(^|_)official_ids?$/.test(column)).map(nameOf)
+    t.true(named.length > 10 && referring.length > 10)
+    const missing = [...new Set([...named, ...referring])].filter((name) => !listed.has(name))
+    t.deepEqual(missing, [], advice)
+    t.deepEqual([...listed.difference(new Set(all.map(nameOf)))], [], 'these are not in the schema')
+    const stuck = [
+      ...officialReferences.filter(({group}) => group === 'uncleared'),
+      ...unchangedOfficialReferences,
+    ].map(nameOf)
+    t.deepEqual([...new Set(stuck).intersection(new Set(referring))], [], 'their foreign key would stop a merger')
+  },
+)
 
 once(
   'every table with a unique index on an official declares `onePer`, so that a merger can resolve duplicate rows',
@@ -57,21 +61,24 @@ once(
   },
 )
 
-once('every column that holds an official’s id in the example data is in the list of columns to update when personnel files are merged', async (t) => {
-  const {db} = await seeded(t, exampleProvince)
-  const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
-  const holding = []
-  for (const {table, column} of await columnsOf(db)) {
-    if (table === 'official' || housekeepingTables.has(table)) continue
-    const {rows} = await sql<{value: string}>`select distinct ${sql.ref(column)} as value from ${sql.table(table)}
+once(
+  'every column that holds an official’s id in the example data is in the list of columns to update when personnel files are merged',
+  async (t) => {
+    const {db} = await seeded(t, exampleProvince)
+    const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
+    const holding = []
+    for (const {table, column} of await columnsOf(db)) {
+      if (table === 'official' || housekeepingTables.has(table)) continue
+      const {rows} = await sql<{value: string}>`select distinct ${sql.ref(column)} as value from ${sql.table(table)}
       where typeof(${sql.ref(column)}) = 'text' and length(${sql.ref(column)}) >= 26`.execute(db)
-    if (rows.some(({value}) => value.match(/[0-9A-Z]{26}/g)?.some((id) => ids.has(id))))
-      holding.push(nameOf({table, column}))
-  }
-  t.true(holding.length > 10)
-  t.deepEqual(
-    holding.filter((name) => !listed.has(name)),
-    [],
-    advice,
-  )
-})
+      if (rows.some(({value}) => value.match(/[0-9A-Z]{26}/g)?.some((id) => ids.has(id))))
+        holding.push(nameOf({table, column}))
+    }
+    t.true(holding.length > 10)
+    t.deepEqual(
+      holding.filter((name) => !listed.has(name)),
+      [],
+      advice,
+    )
+  },
+)

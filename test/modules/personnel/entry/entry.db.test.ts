@@ -173,6 +173,9 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
   }
 }
 
-quick(test)('`endOfDay` returns midnight in Thai time, so that entries recorded in the evening belong to that day', (t) => {
-  t.is(endOfDay('2027-01-15'), '2027-01-15T17:00:00.000Z')
-})
+quick(test)(
+  '`endOfDay` returns midnight in Thai time, so that entries recorded in the evening belong to that day',
+  (t) => {
+    t.is(endOfDay('2027-01-15'), '2027-01-15T17:00:00.000Z')
+  },
+)

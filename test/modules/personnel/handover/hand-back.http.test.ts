@@ -5,7 +5,7 @@ import {listGrantsHeldOn} from '#services/accounts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {auditOffice, type Staff} from '../../../support/audit/audit-office.ts'
 import {idFromPath, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {handoverOffice} from '../../../support/personnel/handover.ts'
+import {setUpWorkHandoverOffice} from '../../../support/personnel/handover.ts'
 import {recordAndEnforceOrder} from '../../../support/personnel/leaving.ts'
 import {prefilledValues} from '../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -98,7 +98,7 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
 
 for (const outcome of ['keep', 'returned'])
   test(`other work handed over under a cancelled order remains a task until it is marked as ${outcome}`, async (t) => {
-    const o = await handoverOffice(t, {team: {dated: true}})
+    const o = await setUpWorkHandoverOffice(t, {team: {dated: true}})
     const at = await o.order({kind: 'resign'})
     await o.send(o.chief, {successor: 'มานะ ใจดี'})
     await o.order({kind: 'cancel', number: '78', effectiveOn: '10/1/2570', correctsOrderId: idFromPath(at)}, null)

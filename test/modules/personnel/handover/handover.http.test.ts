@@ -4,7 +4,7 @@ import {conflict} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
 import {rowField} from '#web'
 import {endRoles} from '../../../support/people.ts'
-import {handoverOffice} from '../../../support/personnel/handover.ts'
+import {setUpWorkHandoverOffice} from '../../../support/personnel/handover.ts'
 import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 
 const th = translator('th')
@@ -12,7 +12,7 @@ const successor = 'มานะ ใจดี'
 const resigns = {kind: 'resign'}
 
 test('HR proposes a handover, the chief auditor confirms it, and work that cannot be reassigned in advance moves on the handover date', async (t) => {
-  const o = await handoverOffice(t, {task: {}, team: {dated: true}})
+  const o = await setUpWorkHandoverOffice(t, {task: {}, team: {dated: true}})
   const {hr, chief, path} = o
   const own = await o.as(null, o.desk.official.id)
   const steps = () => Promise.all([hr, chief, own].map(o.step))
@@ -44,7 +44,7 @@ test('HR proposes a handover, the chief auditor confirms it, and work that canno
 })
 
 test('the personnel file links to the handover page, which a unit head can open and unrelated users cannot', async (t) => {
-  const o = await handoverOffice(t, {task: {}, mandate: {pass: undefined}})
+  const o = await setUpWorkHandoverOffice(t, {task: {}, mandate: {pass: undefined}})
   t.true((await o.hr.get(o.path.replace('/handover', ''))).text.includes(o.path))
   t.is((await (await o.as('unit-head')).get(o.path)).status, 200)
   for (const client of [await o.as('committee-secretary'), await o.as(null, o.heir.id)])
@@ -54,7 +54,12 @@ test('the personnel file links to the handover page, which a unit head can open 
 })
 
 test('handover errors are all shown at their rows and nothing is saved, for both immediate and future handovers', async (t) => {
-  const o = await handoverOffice(t, {task: {}, team: {dated: true}, seat: {mayLapse: true}, role: {dated: true}})
+  const o = await setUpWorkHandoverOffice(t, {
+    task: {},
+    team: {dated: true},
+    seat: {mayLapse: true},
+    role: {dated: true},
+  })
   const [, task, team, seat] = (await o.rows(o.chief)).map(({key}) => key)
   o.barred.add('task').add('team')
   for (const fromDay of ['15/1/2570', '1/3/2570']) {
@@ -76,7 +81,7 @@ test('handover errors are all shown at their rows and nothing is saved, for both
 })
 
 test('the successor must match exactly one other official, who is in service on the handover date', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   await insertOfficialFromForm(o.deps, 3, o.desk.treasury, {firstName: 'มานะ'})
   await insertOfficialFromForm(o.deps, 4, o.desk.treasury, {firstName: 'ปิติ', status: 'พ้นจากราชการ'})
   for (const [name, problem] of Object.entries({
@@ -95,7 +100,7 @@ test('the successor must match exactly one other official, who is in service on 
 })
 
 test('a departing official can hand over to a successor who joins the unit only on the handover date', async (t) => {
-  const o = await handoverOffice(t, {task: {}, team: {dated: true}})
+  const o = await setUpWorkHandoverOffice(t, {task: {}, team: {dated: true}})
   const leaver = await o.as('chief-auditor', o.desk.official.id)
   const {id} = await insertOfficialFromForm(o.deps, 3, o.elsewhere, {firstName: 'ปิติ'})
   await o.order(resigns)
@@ -110,7 +115,7 @@ test('a departing official can hand over to a successor who joins the unit only 
 
 for (const problem of ['improvement.problem.over', 'succession.problem.powerless'])
   test(`a scheduled handover that fails on its date reappears on the Today page: ${problem}`, async (t) => {
-    const o = await handoverOffice(t)
+    const o = await setUpWorkHandoverOffice(t)
     await o.send(o.chief, {successor, fromDay: '1/3/2570'})
     if (problem.endsWith('over')) o.barred.add('task')
     else await endRoles(o.deps, o.chief.accountId)
@@ -125,7 +130,7 @@ for (const problem of ['improvement.problem.over', 'succession.problem.powerless
   })
 
 test('a confirmed handover can be withdrawn only by a user who may confirm it, and not from a stale form', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   const leave = {[`way-${(await o.rows(o.hr))[0]?.key}`]: 'leave'}
   const stale = prefilledValues((await o.page(o.chief)).form)
   await o.send(o.chief, {successor, fromDay: '1/3/2570'})
@@ -138,7 +143,7 @@ test('a confirmed handover can be withdrawn only by a user who may confirm it, a
 })
 
 test('cancelling the order stops pending handovers, and warns about items already handed over', async (t) => {
-  const o = await handoverOffice(t, {task: {}, team: {dated: true}})
+  const o = await setUpWorkHandoverOffice(t, {task: {}, team: {dated: true}})
   const at = await o.order(resigns)
   await o.send(o.chief, {successor})
   await o.order({kind: 'cancel', number: '78', effectiveOn: '10/1/2570', correctsOrderId: at.slice(-26)}, null)
@@ -149,7 +154,7 @@ test('cancelling the order stops pending handovers, and warns about items alread
 })
 
 test('handing over a confidential item changes nothing on the pages of users who may not see it', async (t) => {
-  const o = await handoverOffice(t, {secret: {}})
+  const o = await setUpWorkHandoverOffice(t, {secret: {}})
   await o.order(resigns)
   const seen = async () => {
     const {form, ...page} = await o.page(o.hr)
@@ -169,7 +174,7 @@ test('handing over a confidential item changes nothing on the pages of users who
 })
 
 test('the handover task for a retirement appears 60 days ahead, and stays while any item remains', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   await o.give('task', (await insertOfficialFromForm(o.deps, 3, o.desk.treasury, {birthDate: '5/3/2510'})).id)
   for (const [day, step] of [['2027-08-01'], ['2027-08-02', 'arrange'], ['2028-06-01', 'arrange']]) {
     await o.night(String(day))
@@ -178,7 +183,7 @@ test('the handover task for a retirement appears 60 days ahead, and stays while 
 })
 
 test('an official who moves within the province can keep a responsibility, and work assigned after the move needs no handover', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   await o.order({kind: 'relocate'}, {toUnitId: o.elsewhere})
   const [old] = await o.rows(o.chief)
   await o.night('2027-03-01')
@@ -191,7 +196,7 @@ test('an official who moves within the province can keep a responsibility, and w
 })
 
 test('an official who leaves the province must hand over all work, cannot take over others’ work while away, and needs no handover on returning', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   const own = await o.as(null, o.desk.official.id)
   await o.order({kind: 'move-out'}, {otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
   t.deepEqual([await o.step(o.hr), await o.step(own)], ['arrange', 'arrange'])
@@ -214,7 +219,7 @@ test('an official who leaves the province must hand over all work, cannot take o
 })
 
 test('neither a draft order nor a secret order creates a handover task before it takes effect in the personnel file', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   const at = await o.desk.draft({...resigns, effectiveOn: '1/3/2570'})
   await o.night('2027-01-15')
   t.is(await o.step(o.hr), undefined)
@@ -227,7 +232,7 @@ test('neither a draft order nor a secret order creates a handover task before it
 })
 
 test('an official past retirement age can be a successor only once a later departure date is recorded', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   const {id} = await insertOfficialFromForm(o.deps, 3, o.desk.treasury, {firstName: 'ปิติ', birthDate: '5/3/2509'})
   t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี'})).status, 422)
   await o.order({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
@@ -235,7 +240,7 @@ test('an official past retirement age can be a successor only once a later depar
 })
 
 test('a year after a handover, its memorandum shows only the number of items instead of their names', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   await o.send(o.chief, {successor})
   const paper = async () => (await o.chief.getJson(`${o.path}/print`)).text
   await o.night('2028-01-14')
@@ -249,7 +254,7 @@ test('a year after a handover, its memorandum shows only the number of items ins
 })
 
 test('work that was not handed over remains a task after the official returns to the province', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   await o.order({kind: 'move-out'}, {otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
   await o.night('2027-03-01')
   await o.order(
@@ -265,7 +270,7 @@ test('work that was not handed over remains a task after the official returns to
 })
 
 test('the reason why a handover failed is erased after a year, without leaving a visible history event if the work was confidential', async (t) => {
-  const o = await handoverOffice(t, {task: {}, secret: {}})
+  const o = await setUpWorkHandoverOffice(t, {task: {}, secret: {}})
   await o.send(o.chief, {successor, fromDay: '1/3/2570'})
   o.barred.add('task').add('secret')
   await o.night('2027-03-01')
@@ -277,7 +282,7 @@ test('the reason why a handover failed is erased after a year, without leaving a
 })
 
 test('a user who has lost their role gets an empty handover page until the nightly job removes their task', async (t) => {
-  const o = await handoverOffice(t)
+  const o = await setUpWorkHandoverOffice(t)
   await o.order(resigns)
   t.regex((await o.chief.get(o.path)).text, /thing-task/)
   await endRoles(o.deps, o.chief.accountId)
@@ -293,7 +298,7 @@ test('scheduling the handover of a responsibility is rejected at once if it woul
       throw conflict('improvement.problem.over')
     await db.updateTable('submission').set({location}).where('id', '=', id).execute()
   }
-  const o = await handoverOffice(t, {task: {pass: onlyOne}})
+  const o = await setUpWorkHandoverOffice(t, {task: {pass: onlyOne}})
   await o.give('task')
   await o.order({kind: 'resign'})
   const [first = '', second = ''] = (await o.rows(o.chief)).map(({key}) => rowField('way', key))

@@ -2,17 +2,17 @@ import test, {type ExecutionContext} from 'ava'
 import {type ImportOptions, importOfficials} from '#modules/personnel'
 import {testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {formFile} from '../../../support/formats/table-forms.ts'
+import {readSampleSpreadsheet} from '../../../support/formats/table-forms.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
-const expected: Record<string, object> = JSON.parse(formFile('expected.json').toString())
+const expected: Record<string, object> = JSON.parse(readSampleSpreadsheet('expected.json').toString())
 
 async function register(t: ExecutionContext, first: string | null = '00-base.xlsx') {
   const deps = await testDeps(t)
   await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   const bring = (name: string, options: ImportOptions = {dryRun: true}) =>
-    importOfficials(deps, caller, formFile(name), {alone: true, ...options})
+    importOfficials(deps, caller, readSampleSpreadsheet(name), {alone: true, ...options})
   if (first) await bring(first, {})
   return {deps, bring}
 }
@@ -63,7 +63,7 @@ for (const name of [
   test(`importing ${name} stores the same data as the clean workbook`, async (t) => {
     const {deps} = await register(t, `${name}.xlsx`)
     const stored = await deps.db.selectFrom('official').selectAll().execute()
-    for (const it of JSON.parse(formFile('people.json').toString()))
+    for (const it of JSON.parse(readSampleSpreadsheet('people.json').toString()))
       t.like(
         stored.find(({surname}) => surname === it.last),
         {

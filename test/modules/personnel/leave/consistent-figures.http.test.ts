@@ -11,13 +11,13 @@ import {
   officialLeaveTotalPath,
 } from '#modules/personnel/leave/leave.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {recordedColumns} from '../../../support/compliance/rule-subjects.ts'
+import {testRecordedByColumns} from '../../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {person} from '../../../support/people.ts'
 import {moveOfficialToUnit, runJobsOrFail} from '../../../support/performance/appraisals.ts'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {readPageModel, salaryOffice, submitWithOverrides} from '../../../support/salary/salary.ts'
+import {readPageModel, setUpSalaryRoundOffice, submitWithOverrides} from '../../../support/salary/salary.ts'
 
 const winter = '2026-10-01'
 const lastSummer = '2026-04-01'
@@ -25,8 +25,8 @@ const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง �
 const ask = `${leavesPath}/new`
 const approve = {outcome: 'approve', version: '1'}
 
-async function office(t: ExecutionContext, own?: Parameters<typeof leaveOffice>[1]) {
-  const all = await leaveOffice(t, own)
+async function office(t: ExecutionContext, own?: Parameters<typeof setUpOfficeForLeaveTests>[1]) {
+  const all = await setUpOfficeForLeaveTests(t, own)
   const {id} = all
   const hr = await all.as({roles: ['hr-head'], unitId: all.province})
   return {
@@ -44,7 +44,7 @@ async function office(t: ExecutionContext, own?: Parameters<typeof leaveOffice>[
 }
 
 test('an official’s pay rise is blocked while their recorded leave exceeds the half-year total that their agency reported', async (t) => {
-  const {deps, hr, people, answered, save} = await salaryOffice(t)
+  const {deps, hr, people, answered, save} = await setUpSalaryRoundOffice(t)
   const {id} = people.เอก
   const total = officialLeaveTotalPath(winter, id)
   const {round, row} = await answered(() => save(total, {leaveDays: '5'}))
@@ -67,7 +67,7 @@ test('an official’s pay rise is blocked while their recorded leave exceeds the
 })
 
 test('leave that is recorded later does not silently replace the 30 leave days that HR entered for an official’s pay rise', async (t) => {
-  const {deps, people, answered, save} = await salaryOffice(t)
+  const {deps, people, answered, save} = await setUpSalaryRoundOffice(t)
   const {round, row} = await answered(() => deps.db.deleteFrom('leaveStatement').execute())
   const answers = `${(await row('เอก')).href}/answers`
   await save(answers, {leaveDays: '30', unexcusedAbsenceDays: '0'})
@@ -201,7 +201,15 @@ test('an official acting for the head in all matters can decide leave, only with
     const place = {accountId, unitId, agencies: JSON.stringify([unitId]), awaitsSecond: 0, version: 1}
     await deps.db
       .insertInto('mandate')
-      .values({id: newId(), kind: 'acting-for', office: 'unit-head', ...order, ...place, ...recordedColumns, ...more})
+      .values({
+        id: newId(),
+        kind: 'acting-for',
+        office: 'unit-head',
+        ...order,
+        ...place,
+        ...testRecordedByColumns,
+        ...more,
+      })
       .execute()
     return self.as(cookie)
   }

@@ -4,12 +4,12 @@ import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
 import {person} from '../../../support/people.ts'
 import {extractFieldError} from '../../../support/personnel/hr-papers.ts'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 
 const rule = 'interior/leave-within-delegation'
 
 test('leave that a unit head approved beyond their delegated authority remains a breach after the leave ends', async (t) => {
-  const {deps, id, clerk} = await leaveOffice(t)
+  const {deps, id, clerk} = await setUpOfficeForLeaveTests(t)
   const leave = {kind: 'personal', from: '2/11/2569', to: '4/12/2569'}
   const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง จังหวัด', signedAs: 'head'}
   await postAcceptedForm(t, clerk, `${officialLeavePath(id)}/paper`, {...leave, ...signed})
@@ -30,7 +30,7 @@ test('leave that a unit head approved beyond their delegated authority remains a
 })
 
 test('the rule on authority to approve leave is undecided if the signer’s role is not recorded, and approving on screen records the role', async (t) => {
-  const {deps, id, clerk, head} = await leaveOffice(t)
+  const {deps, id, clerk, head} = await setUpOfficeForLeaveTests(t)
   const path = leavePath(
     await insertTestLeave(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}),
   )

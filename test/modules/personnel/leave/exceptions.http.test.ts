@@ -1,11 +1,11 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {leaveOffice} from '../../../support/personnel/leave.ts'
+import {setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 
 const form = '/personnel/leave/new'
 
 test('the 60 days’ notice for ordination leave is measured up to the ceremony date, and approving the leave excuses shorter notice', async (t) => {
-  const {self, as, province, id} = await leaveOffice(t)
+  const {self, as, province, id} = await setUpOfficeForLeaveTests(t)
   const leave = {kind: 'ordination', from: '2027-03-10', to: '2027-04-10'}
   const preview = async (ceremonyOn: string) =>
     (await self.get(`/personnel/leave/count?${new URLSearchParams({...leave, ceremonyOn, official: id})}`)).text
@@ -19,7 +19,7 @@ test('the 60 days’ notice for ordination leave is measured up to the ceremony 
 })
 
 test('a returning official need not wait six months for vacation after military service, but must after two years in political office', async (t) => {
-  const {deps, self, id} = await leaveOffice(t)
+  const {deps, self, id} = await setUpOfficeForLeaveTests(t)
   const ask = (returnedFrom: string) => self.postJson(form, {kind: 'vacation', from: '1/2/2570', returnedFrom})
   t.is((await ask('military')).status, 422, 'he has never left')
   t.notRegex((await self.get(form)).text, /name="returnedFrom"/)

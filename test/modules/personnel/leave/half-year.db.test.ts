@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {loadHalfYearLeave} from '#modules/personnel'
-import {recordedColumns} from '../../../support/compliance/rule-subjects.ts'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {testRecordedByColumns} from '../../../support/compliance/rule-subjects.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const winter = {from: '2026-10-01', to: '2027-03-31'}
@@ -10,7 +10,7 @@ const summer = {from: '2027-04-01', to: '2027-09-30'}
 const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0}
 
 async function office(t: ExecutionContext) {
-  const {deps, id, treasury, named} = await leaveOffice(t)
+  const {deps, id, treasury, named} = await setUpOfficeForLeaveTests(t)
   const held = async (half = winter, who = {id, unitId: treasury}) =>
     (await loadHalfYearLeave(deps.db, [who], half)).get(who.id)
   const took = (...more: [Parameters<typeof insertTestLeave>[2], Parameters<typeof insertTestLeave>[3]?]) =>
@@ -73,7 +73,7 @@ test('leave figures are unknown until the agency sends totals or declares its re
   const unitId = named('กลุ่มงานอำนวยการ').id
   const other = {id: await insertTestOfficial(deps, unitId), unitId}
   t.deepEqual([await held(), await held(winter, other)], [unknown, unknown])
-  const row = {id: newId(), halfYearFrom: winter.from, ...recordedColumns, version: 1}
+  const row = {id: newId(), halfYearFrom: winter.from, ...testRecordedByColumns, version: 1}
   await deps.db
     .insertInto('leaveStatement')
     .values({...row, unitId: named('สำนักงานจังหวัดมุกดาหาร').id})

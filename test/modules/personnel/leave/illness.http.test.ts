@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const flu = {kind: 'sick', from: '11/1/2570', to: '12/1/2570', reason: 'ไข้เลือดออก', contact: 'หอผู้ป่วยใน'}
@@ -12,7 +12,7 @@ async function learns(client: Client, at: string): Promise<boolean> {
 }
 
 test('the reason for sick leave is visible to the head who decided it, but not to a deputy governor or a later head', async (t) => {
-  const {deps, as, province, self, head, clerk} = await leaveOffice(t)
+  const {deps, as, province, self, head, clerk} = await setUpOfficeForLeaveTests(t)
   const at = (await self.post('/personnel/leave/new', flu)).location ?? ''
   const deputy = await as({roles: ['deputy-governor'], unitId: province})
   t.deepEqual([await learns(head, at), await learns(deputy, at)], [true, false])
@@ -28,7 +28,7 @@ test('the reason for sick leave is visible to the head who decided it, but not t
 })
 
 test('the head who signed sick leave on paper sees its reason, and a later head sees only the reason for cancelling it', async (t) => {
-  const {deps, as, id, head} = await leaveOffice(t)
+  const {deps, as, id, head} = await setUpOfficeForLeaveTests(t)
   const more = {reason: flu.reason, decidedByName: 'นางคลัง จังหวัด', cancelFrom: '2027-01-12', remark: 'กลับมาก่อน'}
   const at = `/personnel/leave/${await insertTestLeave(deps, id, ['sick', '2027-01-11', '2027-01-12'], more)}`
   const next = await as({roles: ['unit-head']})
@@ -37,7 +37,7 @@ test('the head who signed sick leave on paper sees its reason, and a later head 
 })
 
 test('a unit head cannot open a medical certificate that is attached to a compliance result', async (t) => {
-  const {deps, id, head, clerk} = await leaveOffice(t)
+  const {deps, id, head, clerk} = await setUpOfficeForLeaveTests(t)
   const leaveId = await insertTestLeave(deps, id, ['sick', '2027-01-04', '2027-02-02'])
   await runComplianceCheck(deps)
   const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', leaveId)

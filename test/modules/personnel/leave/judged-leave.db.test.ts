@@ -2,11 +2,11 @@ import test from 'ava'
 import {pluckIds} from '#lib'
 import {leaveRuleSubject} from '#modules/personnel/leave/rule-subject.ts'
 import {addDays} from '#thai'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 test('the compliance check gets the same data for finished leave whether it scans in batches or loads each leave by id', async (t) => {
-  const {deps, treasury} = await leaveOffice(t)
+  const {deps, treasury} = await setUpOfficeForLeaveTests(t)
   const ids = []
   for (const personnelType of ['ข้าราชการ', 'พนักงานราชการ'] as const)
     for (const kind of ['vacation', 'sick', 'personal'] as const)

@@ -2,9 +2,14 @@ import test, {type ExecutionContext} from 'ava'
 import {leavePath, leaveTotalsPath, officialLeavePath, officialLeaveTotalPath} from '#modules/personnel/leave/leave.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {moveOfficialToUnit} from '../../../support/performance/appraisals.ts'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from '../../../support/salary/salary.ts'
+import {
+  energyOfficeName,
+  readPageModel,
+  setUpSalaryRoundOffice,
+  submitWithOverrides,
+} from '../../../support/salary/salary.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 const winter = '2026-10-01'
@@ -13,7 +18,7 @@ const importOf = (half = winter) => `${leaveTotalsPath(half)}/import`
 const statementOf = (half = winter) => `${leaveTotalsPath(half)}/statement`
 
 async function office(t: ExecutionContext) {
-  const all = await leaveOffice(t, {enteredOn: '2020-10-01'})
+  const all = await setUpOfficeForLeaveTests(t, {enteredOn: '2020-10-01'})
   const {id, clerk} = all
   const year = () => readPageModel(clerk, officialLeavePath(id))
   const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง จังหวัด'}
@@ -45,7 +50,7 @@ test('a clerk’s declaration that leave records are complete applies to the cle
 })
 
 test('a clerk who declared the agency’s leave records complete must still have their own leave days entered for a pay rise', async (t) => {
-  const {as, id, answered, save} = await salaryOffice(t)
+  const {as, id, answered, save} = await setUpSalaryRoundOffice(t)
   const unitId = id(energyOfficeName)
   const maker = await as({roles: ['agency-hr-clerk'], unitId, name: 'เอก ทดสอบ'})
   const {row} = await answered(async () => {
@@ -78,7 +83,7 @@ test('the totals preview states the half-year, the effect on omitted officials, 
 })
 
 test('leave recorded after an agency reported its total blocks the pay rise if the sum could exceed the limit, until the total is saved again', async (t) => {
-  const {deps, hr, people, answered, save} = await salaryOffice(t)
+  const {deps, hr, people, answered, save} = await setUpSalaryRoundOffice(t)
   const {id} = people.เอก
   const total = officialLeaveTotalPath(winter, id)
   await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-06'])

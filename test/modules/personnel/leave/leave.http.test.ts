@@ -3,7 +3,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
@@ -37,7 +37,7 @@ const balance = async (client: Client, id: string, kind: string, year = 2570) =>
   (await read(client, `${base}/officials/${id}?year=${year}`)).balances.find((it: {kind: string}) => it.kind === kind)
 
 test('the days deducted from the leave allowance and the consecutive days of absence match hand-calculated examples', async (t) => {
-  const {self} = await leaveOffice(t)
+  const {self} = await setUpOfficeForLeaveTests(t)
   async function count(query: string) {
     const {daysCounted, daysInARow} = await read(self, `${base}/count?kind=${query}`)
     return [daysCounted, daysInARow]
@@ -63,14 +63,14 @@ test('the days deducted from the leave allowance and the consecutive days of abs
 })
 
 test('the day count shows the balance and approver only to users who may read the official’s leave', async (t) => {
-  const {self, as, id} = await leaveOffice(t)
+  const {self, as, id} = await setUpOfficeForLeaveTests(t)
   const path = `${base}/count?kind=vacation&from=2027-04-09&to=2027-04-19&official=${id}`
   t.regex(JSON.stringify((await read(self, path)).count), /จะเหลือวันลาพักผ่อน 6 วันทำการ ไม่รวมวันสะสม.*คลังจังหวัด/)
   t.is((await read(await as({roles: ['auditor']}), path)).count.items, null)
 })
 
 test('with 14 days carried over, vacation is 20 days after 6 years of service, 24 after 12 years, and 15 for a government employee', async (t) => {
-  const {deps, clerk, treasury} = await leaveOffice(t)
+  const {deps, clerk, treasury} = await setUpOfficeForLeaveTests(t)
   for (const [own, days] of [
     [{enteredOn: '2020-10-01'}, 20],
     [{enteredOn: '2014-10-01'}, 24],
@@ -88,7 +88,7 @@ test('with 14 days carried over, vacation is 20 days after 6 years of service, 2
 })
 
 test('vacation beyond the balance is rejected, and unused days carry over to the next year', async (t) => {
-  const {self, head, clerk, id} = await leaveOffice(t)
+  const {self, head, clerk, id} = await setUpOfficeForLeaveTests(t)
   t.like(await balance(self, id, 'vacation'), {days: 10, isWhole: false})
   const twelve = {kind: 'vacation', from: '1/2/2570', to: '16/2/2570'}
   const unsure = await ask(t, self, twelve)
@@ -103,7 +103,7 @@ test('vacation beyond the balance is rejected, and unused days carry over to the
 })
 
 test('a new official cannot take vacation before six months of service, and has 9 of 10 days left after taking one day afterwards', async (t) => {
-  const {self, id} = await leaveOffice(t, {enteredOn: '2026-11-02'})
+  const {self, id} = await setUpOfficeForLeaveTests(t, {enteredOn: '2026-11-02'})
   await refused(t, post(self, `${base}/new`, {kind: 'vacation', from: '30/4/2570'}), 'to', /ไม่ครบ 6 เดือน/)
   await ask(t, self, {kind: 'vacation', from: '3/5/2570'})
   t.like(await balance(self, id, 'vacation'), {left: 9, isWhole: true})
@@ -112,7 +112,7 @@ test('a new official cannot take vacation before six months of service, and has 
 })
 
 test('4.5 days of sick leave reduce the 60 paid sick days to 55.5, and maternity leave of more than 90 days is rejected', async (t) => {
-  const {self, id} = await leaveOffice(t)
+  const {self, id} = await setUpOfficeForLeaveTests(t)
   const maternity = {kind: 'maternity', from: '11/1/2570', to: '11/4/2570'}
   await refused(t, post(self, `${base}/new`, maternity), 'to', /91 วัน เกิน 90/)
   const at = await ask(t, self, {...maternity, to: '10/4/2570'})
@@ -123,7 +123,7 @@ test('4.5 days of sick leave reduce the 60 paid sick days to 55.5, and maternity
 })
 
 test('overlapping leave is rejected, even when submitted concurrently, but the other half of a day can be requested', async (t) => {
-  const {self} = await leaveOffice(t)
+  const {self} = await setUpOfficeForLeaveTests(t)
   const both = await Promise.all([1, 2].map(() => post(self, `${base}/new`, {...flu, endsAtNoon: true})))
   t.deepEqual(both.map(({status}) => status).sort(), [201, 422])
   const next = {kind: 'personal', from: '12/1/2570', reason: 'ธุระ'}
@@ -132,7 +132,7 @@ test('overlapping leave is rejected, even when submitted concurrently, but the o
 })
 
 test('an invalid leave request is rejected at the relevant field, and the form keeps the input', async (t) => {
-  const {self, as, deps, treasury} = await leaveOffice(t)
+  const {self, as, deps, treasury} = await setUpOfficeForLeaveTests(t)
   for (const [fields, field, words] of [
     [{...flu, reason: ''}, 'reason', /./],
     [{...flu, from: '16/1/2570', to: '17/1/2570'}, 'to', /ไม่มีวันทำการ/],
@@ -150,7 +150,7 @@ test('an invalid leave request is rejected at the relevant field, and the form k
 })
 
 test('the first unpaid day of leave depends on the child’s birth date, the years of service and the staff category', async (t) => {
-  const {deps, clerk, treasury} = await leaveOffice(t)
+  const {deps, clerk, treasury} = await setUpOfficeForLeaveTests(t)
   const employee = {personnelType: 'พนักงานราชการ', enteredOn: '2024-10-01'} as const
   const ordination = {kind: 'ordination', from: '1/3/2570', to: '29/6/2570'}
   for (const [own, fields, day] of [
@@ -169,7 +169,7 @@ test('the first unpaid day of leave depends on the child’s birth date, the yea
 })
 
 test('a unit head approves leave up to a limit of consecutive days, the governor approves longer leave, and no one approves their own', async (t) => {
-  const {deps, as, self, head, clerk, treasury, province} = await leaveOffice(t)
+  const {deps, as, self, head, clerk, treasury, province} = await setUpOfficeForLeaveTests(t)
   const governor = await as({roles: ['governor'], unitId: province})
   const approve = {outcome: 'approve'}
   const personal = (from: string, to: string) => ask(t, self, {kind: 'personal', from, to, reason: 'ธุระ'})
@@ -200,7 +200,7 @@ test('a unit head approves leave up to a limit of consecutive days, the governor
 })
 
 test('the head of a district-level office has a lower approval limit, which the office can configure', async (t) => {
-  const {deps, as, named, treasury, province} = await leaveOffice(t)
+  const {deps, as, named, treasury, province} = await setUpOfficeForLeaveTests(t)
   const office = named('ที่ทำการปกครองอำเภอดอนตาล').id
   const id = await insertTestOfficial(deps, office)
   const hr = await as({roles: ['hr-head'], unitId: province})
@@ -221,7 +221,7 @@ test('the head of a district-level office has a lower approval limit, which the 
 })
 
 test('a leave’s reason is visible only to the official, the approver and HR, and the leave is hidden from unrelated users', async (t) => {
-  const {deps, as, named, province} = await leaveOffice(t)
+  const {deps, as, named, province} = await setUpOfficeForLeaveTests(t)
   const group = named('กลุ่มงานปกครอง').id
   const agency = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
   const id = await insertTestOfficial(deps, group)
@@ -257,7 +257,7 @@ test('a leave’s reason is visible only to the official, the approver and HR, a
 })
 
 test('approved leave stays in force until its shortening or cancellation is approved', async (t) => {
-  const {self, head, id} = await leaveOffice(t)
+  const {self, head, id} = await setUpOfficeForLeaveTests(t)
   const at = await ask(t, self, songkran)
   await send(head, at, 'decision', {outcome: 'approve'})
   const cancel = (cancelFrom: string, more = {}) =>
@@ -279,7 +279,7 @@ test('approved leave stays in force until its shortening or cancellation is appr
 })
 
 test('a holiday announced during approved leave is credited back, with a notice on the leave’s page', async (t) => {
-  const {as, self, head, id, province} = await leaveOffice(t)
+  const {as, self, head, id, province} = await setUpOfficeForLeaveTests(t)
   const at = await ask(t, self, songkran)
   await send(head, at, 'decision', {outcome: 'approve'})
   const hr = await as({roles: ['hr-head'], unitId: province})
@@ -290,7 +290,7 @@ test('a holiday announced during approved leave is credited back, with a notice 
 })
 
 test('the clerk records a paper form, corrects it, and undoes a mistake', async (t) => {
-  const {self, head, clerk, id} = await leaveOffice(t)
+  const {self, head, clerk, id} = await setUpOfficeForLeaveTests(t)
   const paper = `${base}/officials/${id}/paper`
   t.is((await post(head, paper, {...flu, ...signed})).status, 403)
   const at = await ask(t, clerk, {...flu, ...signed, reason: ''}, paper)
@@ -312,7 +312,7 @@ test('the clerk records a paper form, corrects it, and undoes a mistake', async 
 })
 
 test('the sick-leave and vacation forms print with the days already taken, also as Word documents', async (t) => {
-  const {deps, self, clerk, id} = await leaveOffice(t)
+  const {deps, self, clerk, id} = await setUpOfficeForLeaveTests(t)
   await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-04'])
   const sick = await ask(t, self, flu)
   const text = textOf((await self.get(`${sick}/print`)).text)
@@ -329,7 +329,7 @@ test('the sick-leave and vacation forms print with the days already taken, also 
 })
 
 test('the yearly leave table counts only approved days, and distinguishes zero from not recorded', async (t) => {
-  const {deps, head, id, treasury, named} = await leaveOffice(t)
+  const {deps, head, id, treasury, named} = await setUpOfficeForLeaveTests(t)
   await insertTestOfficial(deps, treasury, {firstName: 'อารี'})
   await insertTestOfficial(deps, named('กลุ่มงานปกครอง').id)
   await insertTestLeave(deps, id, ['sick', '2026-09-30', '2026-10-02'])
@@ -344,7 +344,7 @@ test('the yearly leave table counts only approved days, and distinguishes zero f
 })
 
 test('compliance checks store results for finished leave only if it breaches a rule', async (t) => {
-  const {deps, id} = await leaveOffice(t)
+  const {deps, id} = await setUpOfficeForLeaveTests(t)
   const lawful = await insertTestLeave(deps, id, ['personal', '2026-12-01', '2026-12-01'])
   const finished = await insertTestLeave(deps, id, ['sick', '2026-10-01', '2026-11-23'])
   const long = await insertTestLeave(deps, id, ['sick', '2027-01-04', '2027-02-02'])
@@ -358,7 +358,7 @@ test('compliance checks store results for finished leave only if it breaches a r
 })
 
 test('a decided leave request is still addressed to the same job title after the unit head’s post becomes vacant', async (t) => {
-  const {deps, treasury, self, head} = await leaveOffice(t)
+  const {deps, treasury, self, head} = await setUpOfficeForLeaveTests(t)
   const director = await insertTestOfficial(deps, treasury, {
     positionTitle: 'ผู้อำนวยการ',
     positionType: 'อำนวยการ',
@@ -371,7 +371,7 @@ test('a decided leave request is still addressed to the same job title after the
 })
 
 test('the printed form of a pending request includes the warnings from its page and the approver’s position', async (t) => {
-  const {deps, self, id, as, province} = await leaveOffice(t)
+  const {deps, self, id, as, province} = await setUpOfficeForLeaveTests(t)
   await as({roles: ['governor'], unitId: province})
   await insertTestLeave(deps, id, ['sick', '2026-10-01', '2027-01-08'])
   const request = await ask(t, self, flu)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
-import {leaveOffice} from '../../../support/personnel/leave.ts'
+import {setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../support/services/sent-tables.ts'
 
@@ -11,7 +11,7 @@ const path = `${winter}/import`
 const figures = async (client: Client) => (await client.getJson(winter)).json().items[0].figures
 
 test('the totals preview lists ignored columns, unmatched people and unchanged rows, and saves nothing', async (t) => {
-  const {deps, clerk, treasury} = await leaveOffice(t)
+  const {deps, clerk, treasury} = await setUpOfficeForLeaveTests(t)
   for (const _ of [1, 2]) await insertTestOfficial(deps, treasury, {firstName: 'อารี'})
   const lines = ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาบวช', 'นาย สมชาย  ใจดี,20 วัน,6½,3', 'นายไม่มี ตัวตน,1,1,0', 'อารี ใจดี,1,1,0']
   const preview = await uploadAndPreview(clerk, path, lines)
@@ -24,7 +24,7 @@ test('the totals preview lists ignored columns, unmatched people and unchanged r
 })
 
 test('confirming an import shows the preview again if the user’s answers or changed records have altered what would be imported', async (t) => {
-  const {clerk, id} = await leaveOffice(t)
+  const {clerk, id} = await setUpOfficeForLeaveTests(t)
   const first = await uploadAndPreview(clerk, path, ['ชื่อ-สกุล,หยุดไป', 'สมชาย ใจดี,4'])
   t.like(first, {confirms: false, taken: null})
   const second = await followToImportPreview(clerk, await first.confirm({[first.columns[1].field.name]: 'leaveDays'}))
@@ -38,7 +38,7 @@ test('confirming an import shows the preview again if the user’s answers or ch
 })
 
 test('the occasions and days of sick and personal leave are summed, and a table with only one of the two types is rejected', async (t) => {
-  const {clerk} = await leaveOffice(t)
+  const {clerk} = await setUpOfficeForLeaveTests(t)
   for (const [leaveDays, ...lines] of [
     [7, 'ชื่อ-สกุล,ลาป่วย,,ลากิจ,', ',ครั้ง,วัน,ครั้ง,วัน', 'สมชาย ใจดี,2,5,1,2'],
     [8, 'ชื่อ-สกุล,ลาป่วย (ครั้ง),ลาป่วย (วัน),ลากิจส่วนตัว (ครั้ง),ลากิจส่วนตัว (วัน)', 'สมชาย ใจดี,3 ครั้ง,8,-,-'],
@@ -54,7 +54,7 @@ test('the occasions and days of sick and personal leave are summed, and a table 
 })
 
 test('a table uploaded by an API client is imported without a preview, and the response lists the ignored columns', async (t) => {
-  const {deps, clerk, treasury} = await leaveOffice(t)
+  const {deps, clerk, treasury} = await setUpOfficeForLeaveTests(t)
   const {cookie} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
   function send(name: string) {
     const body = new FormData()

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
-import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 
@@ -15,7 +15,7 @@ const upload = (client: Client, ...rows: string[]) =>
 const headings = 'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันลาป่วยและลากิจ,จำนวนครั้งที่ลา,มาสาย,ขาดราชการ'
 
 test('uploaded totals are matched by national ID or name, and a later upload keeps the figures of columns that it omits', async (t) => {
-  const {deps, clerk, head, treasury} = await leaveOffice(t, {nationalId: fakeNationalId(7)})
+  const {deps, clerk, head, treasury} = await setUpOfficeForLeaveTests(t, {nationalId: fakeNationalId(7)})
   await insertTestOfficial(deps, treasury, {firstName: 'อารี'})
   const sent = await upload(clerk, headings, `${fakeNationalId(7)},,23.5,4,0,0`, ',นายอารี ใจดี,0,0,,1')
   t.is(sent.location?.split('?')[0], winter)
@@ -30,7 +30,7 @@ test('uploaded totals are matched by national ID or name, and a later upload kee
 })
 
 test('a workbook with wrong rows records nothing, and names each of them', async (t) => {
-  const {deps, as, treasury, named} = await leaveOffice(t, {nationalId: fakeNationalId(7)})
+  const {deps, as, treasury, named} = await setUpOfficeForLeaveTests(t, {nationalId: fakeNationalId(7)})
   await insertTestOfficial(deps, named('กลุ่มงานปกครอง').id, {nationalId: fakeNationalId(8)})
   await insertTestOfficial(deps, treasury, {nationalId: fakeNationalId(9)})
   const clerk = await as({
@@ -54,7 +54,7 @@ test('a workbook with wrong rows records nothing, and names each of them', async
 })
 
 test('totals can be entered manually and cleared, and a stale form is rejected', async (t) => {
-  const {deps, as, clerk, head, id, named} = await leaveOffice(t)
+  const {deps, as, clerk, head, id, named} = await setUpOfficeForLeaveTests(t)
   await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-03'])
   const path = `${winter}/officials/${id}`
   t.is((await clerk.post(path, {leaveDays: '๔.๕', lateTimes: '2', version: '0'})).status, 303)
@@ -71,7 +71,7 @@ test('totals can be entered manually and cleared, and a stale form is rejected',
 })
 
 test('an agency can declare its leave records complete once no request is pending, and can withdraw the declaration', async (t) => {
-  const {deps, clerk, head, id, treasury, province} = await leaveOffice(t)
+  const {deps, clerk, head, id, treasury, province} = await setUpOfficeForLeaveTests(t)
   const state = (fields = {}, path = winter) => clerk.post(`${path}/statement`, {unitId: treasury, ...fields})
   const waiting = await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-03'], {state: 'waiting'})
   t.regex((await state()).text, /รอพิจารณา 1 ใบ/)
@@ -88,7 +88,7 @@ test('an agency can declare its leave records complete once no request is pendin
 })
 
 test('declaring the leave records of all agencies complete covers only those in the user’s scope', async (t) => {
-  const {deps, clerk, as, treasury, province} = await leaveOffice(t)
+  const {deps, clerk, as, treasury, province} = await setUpOfficeForLeaveTests(t)
   const hr = await as({roles: ['hr-head'], unitId: province})
   const stated = async () =>
     (await deps.db.selectFrom('leaveStatement').select('unitId').execute()).map(({unitId}) => unitId)
@@ -103,7 +103,7 @@ test('declaring the leave records of all agencies complete covers only those in 
 })
 
 test('a closed agency’s leave records can be declared complete for its last half-year, but not for later ones', async (t) => {
-  const {deps, as, treasury, province} = await leaveOffice(t)
+  const {deps, as, treasury, province} = await setUpOfficeForLeaveTests(t)
   const hr = await as({roles: ['hr-head'], unitId: province})
   await deps.db.updateTable('unit').set({closedOn: '2026-10-01'}).where('id', '=', treasury).execute()
   for (const path of [leaveTotalsPath('2026-04-01'), winter]) {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {onceOf} from '../../../support/database.ts'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {submitWithReason} from '../../../support/retype.ts'
@@ -9,7 +9,7 @@ const comparisons = '/personnel/liaison/comparisons'
 const toKey = '/personnel/liaison/keying/differences'
 
 /**
- * A row exported from DPIS, the national personnel system, whose values all match the official that `hrDesk` creates.
+ * A row exported from DPIS, the national personnel system, whose values all match the official that `setUpPersonnelOrderOffice` creates.
  */
 const same = {
   per_cardno: fakeNationalId(1),
@@ -29,7 +29,7 @@ type Row = Record<string, string>
 type Item = {id: string; name: string; cells: {text: string}[]}
 
 async function desk(t: ExecutionContext) {
-  const it = await hrDesk(t)
+  const it = await setUpPersonnelOrderOffice(t)
   async function compare(rows: Row[], {covers = 'named', by = it.hr} = {}) {
     const bytes = Buffer.from([Object.keys(rows[0] ?? {}), ...rows.map(Object.values)].join('\n'))
     const sent = await by.upload(`${comparisons}/new`, {system: 'DPIS', covers}, {field: 'file', name: 'ก.csv', bytes})

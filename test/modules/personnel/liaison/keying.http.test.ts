@@ -1,11 +1,11 @@
 import test from 'ava'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 
 const keying = '/personnel/liaison/keying'
 const letters = '/personnel/liaison/letters'
 
 test('an order is listed for entry in the national personnel system (DPIS) when it takes effect, and again when it is corrected or cancelled', async (t) => {
-  const {hr, page, send, draft, enforce, inForce, record} = await hrDesk(t)
+  const {hr, page, send, draft, enforce, inForce, record} = await setUpPersonnelOrderOffice(t)
   await inForce({number: '78', effectiveOn: '1/4/2570'}, {toSalary: '28,000'})
   const at = await draft({}, {toSalary: '26,000'})
   t.deepEqual((await page(keying)).items, [])
@@ -35,7 +35,7 @@ test('an order is listed for entry in the national personnel system (DPIS) when 
 })
 
 test('a letter from the Office of the Civil Service Commission stays in HR’s task list until it is answered', async (t) => {
-  const {hr, as, page, send} = await hrDesk(t)
+  const {hr, as, page, send} = await setUpPersonnelOrderOffice(t)
   const letter = {number: 'ว 2', title: 'สำรวจกำลังคน', datedOn: '5/1/2570'}
   t.regex((await send(`${letters}/new`, {...letter, title: '', dueOn: '4/1/2570'})).text, /#f-title.*#f-dueOn/s)
   const at = (await send(`${letters}/new`, {...letter, dueOn: '14/1/2570'})).location ?? ''
@@ -54,7 +54,7 @@ test('a letter from the Office of the Civil Service Commission stays in HR’s t
 })
 
 test('an OCSC letter is registered only once, even if submitted concurrently or with Thai digits', async (t) => {
-  const {hr} = await hrDesk(t)
+  const {hr} = await setUpPersonnelOrderOffice(t)
   const enter = async (number: string) =>
     (await hr.post(`${letters}/new`, {number, title: 'สำรวจกำลังคน', datedOn: '5/1/2570'})).status
   t.deepEqual((await Promise.all(['ว 2', 'ว 2', 'ว 2', 'ว 2'].map(enter))).sort(), [303, 422, 422, 422])

@@ -7,7 +7,7 @@ import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {person, signedInClient} from '../../../support/people.ts'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
@@ -15,19 +15,19 @@ import {
 } from '../../../support/personnel/official-form.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/personnel/personnel-file.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
-import {alertTexts, readOpenAlerts} from '../../../support/services/alerts.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
+import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
 
 const left = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'}
 const provincialOffice = 'สำนักงานจังหวัดมุกดาหาร'
 const governor = 'ผู้ว่าราชการจังหวัด'
 
 async function office(t: ExecutionContext) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   await desk.as({roles: ['head-of-office'], officialId: desk.official.id})
   const auditor = await desk.as({roles: ['chief-auditor']})
   const chiefs = async () => (await listRoleHolderIds(desk.deps.db, 'head-of-office', desk.deps.clock.today())).length
-  return {...desk, chiefs, alerts: () => alertTexts(auditor), top: desk.named(provincialOffice).id}
+  return {...desk, chiefs, alerts: () => readOpenAlertTexts(auditor), top: desk.named(provincialOffice).id}
 }
 
 async function withdrawLatest({db}: Deps, hr: Client, table: 'officialStatus' | 'officialPosting') {
@@ -122,13 +122,13 @@ test('a merger of personnel files is rejected if it would remove an oversight of
 
 test('the first import raises no alert, while a later import cannot remove a governor and raises an alert when it adds one', async (t) => {
   const deps = await testDeps(t)
-  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const auditor = (await serve(t, deps)).as((await person(deps, {roles: ['chief-auditor'], unitId})).cookie)
   const send = async (...rows: ReturnType<typeof personnelWorkbookRow>[]) =>
     importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows), {})
   const top = {unit: provincialOffice, positionTitle: governor}
   await send(personnelWorkbookRow(1, top), personnelWorkbookRow(2))
-  t.deepEqual(await alertTexts(auditor), [])
+  t.deepEqual(await readOpenAlertTexts(auditor), [])
   await send(
     personnelWorkbookRow(1, {...top, status: left.status}),
     personnelWorkbookRow(2, {status: left.status}),
@@ -143,7 +143,7 @@ test('the first import raises no alert, while a later import cannot remove a gov
     gone.map(({positionTitle}) => positionTitle === governor),
     [false],
   )
-  t.is((await alertTexts(auditor)).length, 1)
+  t.is((await readOpenAlertTexts(auditor)).length, 1)
 })
 
 test('a case against the head of HR returns to the Chief of the Provincial Office once the Chief’s recorded departure is withdrawn', async (t) => {
@@ -158,7 +158,7 @@ test('a case against the head of HR returns to the Chief of the Provincial Offic
 })
 
 test('an account with no linked official cannot change a personnel file that has the account holder’s name', async (t) => {
-  const {deps, hr, official, as} = await hrDesk(t)
+  const {deps, hr, official, as} = await setUpPersonnelOrderOffice(t)
   const {firstName, surname} = await deps.db
     .selectFrom('official')
     .selectAll()

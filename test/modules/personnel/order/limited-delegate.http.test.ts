@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {
-  approvalOffice,
   loadLastSignatureLines,
   postPaperSignature,
   readApprovalPage,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../../support/services/paper-office.ts'
 
@@ -13,7 +13,7 @@ type Line = Record<string, string>
 
 /** Sets up a delegate to whom the governor has delegated the personnel orders of the Provincial Office. */
 async function withDelegate(t: ExecutionContext) {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps, home} = office
   const hr = await office.staff('hr-head', 'หัวหน้ากลุ่มงานบุคคล')
   const delegate = await office.staff(null, name)

@@ -3,18 +3,18 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {toOfficialFormValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
-import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
-import {establishmentRows} from '#modules/personnel/position/establishment.store.ts'
-import {vacantSince} from '#modules/personnel/position/occupancy.ts'
+import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {loadEstablishmentRows} from '#modules/personnel/position/establishment.store.ts'
+import {findVacancyStartDate} from '#modules/personnel/position/occupancy.ts'
 import {addPositions} from '#modules/personnel/position/position.actions.ts'
 import {loadPositionHoldings} from '#modules/personnel/position/position.store.ts'
-import {positionRow} from '#modules/personnel/position/position.ts'
+import {buildNewPositionRow} from '#modules/personnel/position/position.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -31,18 +31,18 @@ type Table = {
 
 async function province(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named, units} = await seededUnits(deps)
+  const {named, units} = await seedTestUnits(deps)
   const caller = await consoleCaller(deps)
   const client = await serve(t, deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const add = (inputs: Parameters<typeof positionInput>[]) =>
     transact(deps, caller, (tx) => {
-      const rows = inputs.map(([unitId, more]) => positionRow(positionInput(unitId, more), tx.now))
+      const rows = inputs.map(([unitId, more]) => buildNewPositionRow(positionInput(unitId, more), tx.now))
       return addPositions(tx, rows, null)
     })
   /** Changes the official's position, title or status from a given date. */
   const change = async (id: string, fields: Record<string, string>) => {
-    const row = await visibleOfficial(deps.db, caller.ability, id)
+    const row = await findVisibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const body = {
       ...toOfficialFormValues(row, 'th'),
@@ -110,11 +110,11 @@ test('the staffing table’s query gives the same vacancy dates as a calculation
   await change(official, {positionNumber: '9', postingManner: 'change', postingSince: '1/3/2568'})
   await change(later, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/1/2566'})
   const today = deps.clock.today()
-  const rows = await establishmentRows(deps.db, caller.ability, {units: null, kind: ''}, today)
+  const rows = await loadEstablishmentRows(deps.db, caller.ability, {units: null, kind: ''}, today)
   const holdings = await loadPositionHoldings(deps.db, ids)
   t.deepEqual(
     rows.map(({number, since}) => [number, since]),
-    ids.map((id, at) => [numbers[at] ?? '', vacantSince(holdings.get(id) ?? [], today)]),
+    ids.map((id, at) => [numbers[at] ?? '', findVacancyStartDate(holdings.get(id) ?? [], today)]),
   )
   t.deepEqual(
     rows.map(({since}) => since),
@@ -127,7 +127,7 @@ test('the establishment table for sixty units loads in one query', async (t) => 
   const sixty = units.slice(0, 60)
   await add(sixty.map(({id}, at) => [id, {number: String(at)}]))
   const queries = countQueries(deps)
-  const rows = await establishmentRows(deps.db, caller.ability, {units: null, kind: ''}, deps.clock.today())
+  const rows = await loadEstablishmentRows(deps.db, caller.ability, {units: null, kind: ''}, deps.clock.today())
   t.is(rows.length, sixty.length)
   t.is(queries.count(), 1)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {isHoldingActiveOn, listPositionHoldings, vacantSince} from '#modules/personnel/position/occupancy.ts'
+import {findVacancyStartDate, isPositionHeldOn, listPositionHoldings} from '#modules/personnel/position/occupancy.ts'
 import {addDays, type Day} from '#thai'
 
 const first = '2020-01-01'
@@ -36,7 +36,7 @@ test('a position’s holder on any date, calculated from dated rows, matches a n
           const left = replayed(statuses, on) === 'พ้นจากราชการ'
           const expected = left ? null : (replayed(postings, on) ?? null)
           t.deepEqual(
-            found.filter((each) => isHoldingActiveOn(each, on)).map(({positionId}) => positionId),
+            found.filter((each) => isPositionHeldOn(each, on)).map(({positionId}) => positionId),
             expected === null ? [] : [expected],
           )
         }
@@ -55,13 +55,13 @@ test('a position is vacant from the date its last holder left, and has no vacanc
     [stated(null, 'ปฏิบัติราชการ'), stated('2026-10-01', 'พ้นจากราชการ')],
   )
   const moved = listPositionHoldings('two', [posted('2020-01-01', 'a'), posted('2024-05-01', 'b')], [])
-  t.is(vacantSince([...left, ...moved], '2027-01-15'), null)
+  t.is(findVacancyStartDate([...left, ...moved], '2027-01-15'), null)
   t.is(
-    vacantSince(
+    findVacancyStartDate(
       [...left, ...moved].filter(({positionId}) => positionId === 'a'),
       '2027-01-15',
     ),
     '2026-10-01',
   )
-  t.is(vacantSince([], '2027-01-15'), null)
+  t.is(findVacancyStartDate([], '2027-01-15'), null)
 })

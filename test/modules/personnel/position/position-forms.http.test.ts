@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {positionsForm} from '#modules/personnel/position/position-import.actions.ts'
+import {buildPositionImportFormat} from '#modules/personnel/position/position-import.actions.ts'
 import {runJobs} from '#services/jobs'
 import {onceOf} from '../../../support/database.ts'
-import {formFile, readCleanTable, tableLayouts} from '../../../support/formats/table-forms.ts'
+import {readCleanTable, readSampleSpreadsheet, tableLayouts} from '../../../support/formats/table-forms.ts'
 import {
   assertSameAcrossLayouts,
-  importingOffice,
   listImportQuestions,
   replaceTableTexts,
+  setUpTableImportOffice,
   workbookWithLayouts,
 } from '../../../support/services/sent-tables.ts'
 
@@ -15,12 +15,12 @@ const once = onceOf(test)
 const imports = '/personnel/positions/imports'
 const office = 'สำนักงานจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-const control = () => readCleanTable(formFile('80-posts-control.xlsx'))
+const control = () => readCleanTable(readSampleSpreadsheet('80-posts-control.xlsx'))
 
 type Item = {title: string; rank: string; unit: string; problems: {column: string; problem: string}[]}
 
 async function desk(t: ExecutionContext) {
-  const hr = await importingOffice(t, 'hr-officer')
+  const hr = await setUpTableImportOffice(t, 'hr-officer')
   async function apply({at}: {at: string}) {
     await hr.client.post(`${at}/application`, {})
     await runJobs(hr.deps)
@@ -32,11 +32,11 @@ async function desk(t: ExecutionContext) {
 test('every variant of the positions workbook gives the expected result, and position numbers match in any notation', async (t) => {
   const {send, apply} = await desk(t)
   const good = {wrong: false, total: 5, reading: {questions: {length: 0}}}
-  t.like(await send(formFile('82-posts-title-rows.xlsx')), good)
-  const ranges = await send(formFile('84-posts-level-range.xlsx'))
+  t.like(await send(readSampleSpreadsheet('82-posts-title-rows.xlsx')), good)
+  const ranges = await send(readSampleSpreadsheet('84-posts-level-range.xlsx'))
   t.like(ranges, good)
   t.is(ranges.items[0].rank, 'วิชาการ ปฏิบัติการ/ชำนาญการ')
-  const {items} = await send(formFile('81-posts-with-errors.xlsx'))
+  const {items} = await send(readSampleSpreadsheet('81-posts-with-errors.xlsx'))
   t.deepEqual(
     items.map(({problems}: Item) => problems.map(({column}) => column).join()),
     ['ชื่อตำแหน่ง', 'เลขที่ตำแหน่ง', 'กรม', 'เลขที่ตำแหน่ง', 'ชื่อตำแหน่ง'],
@@ -44,8 +44,11 @@ test('every variant of the positions workbook gives the expected result, and pos
   const {headings, rows} = replaceTableTexts(await control(), {9001: '009001'})
   const zeros = workbookWithLayouts({headings, rows: rows.slice(0, 1)})
   const early = await send(zeros)
-  t.like(await apply(await send(formFile('80-posts-control.xlsx'))), {...good, state: {tone: 'good'}})
-  t.like(await send(formFile('83-posts-thai-digits.xlsx')), {total: 0, reading: {notes: [{kind: 'known', count: 5}]}})
+  t.like(await apply(await send(readSampleSpreadsheet('80-posts-control.xlsx'))), {...good, state: {tone: 'good'}})
+  t.like(await send(readSampleSpreadsheet('83-posts-thai-digits.xlsx')), {
+    total: 0,
+    reading: {notes: [{kind: 'known', count: 5}]},
+  })
   t.like((await send(zeros)).reading.notes, [{kind: 'known', count: 1}])
   t.regex((await apply(early)).failed, /ส่งไฟล์เพื่อตรวจสอบอีกครั้ง/)
 })
@@ -81,7 +84,8 @@ once('the example workbook gives the same positions in every layout and combinat
   const expected = await posts(workbookWithLayouts(clean))
   t.like(expected, [{unit: treasury}, {unit: treasury}])
   for (const layout of tableLayouts) t.deepEqual(await posts(workbookWithLayouts(clean, layout)), expected, layout)
-  for (const table of [clean, await control()]) assertSameAcrossLayouts(t, table, positionsForm(units, '2027-01-15'))
+  for (const table of [clean, await control()])
+    assertSameAcrossLayouts(t, table, buildPositionImportFormat(units, '2027-01-15'))
 })
 
 once('a preview’s pagination continues across the workbook’s sheets', async (t) => {
@@ -122,7 +126,7 @@ test('a stale tab cannot apply a position import, and an applied import accepts 
 
 test('a preview from an older release that did not store the file can still be opened and applied', async (t) => {
   const {deps, send, apply, client} = await desk(t)
-  const sent = await send(formFile('80-posts-control.xlsx'))
+  const sent = await send(readSampleSpreadsheet('80-posts-control.xlsx'))
   const {content} = await deps.db.selectFrom('positionImport').select('content').executeTakeFirstOrThrow()
   const problem = {key: 'listed.unit.unknown', values: {unit: 'ก'}}
   const refused = [

@@ -9,7 +9,7 @@ import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
@@ -39,7 +39,7 @@ const workbook = (posts: Post[], fields: readonly PositionImportField[] = positi
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const server = await serve(t, deps)
   const sign = async (role: 'hr-officer' | 'agency-hr-clerk' | 'unit-head', unit: string) =>
     server.as((await person(deps, {roles: [role], unitId: named(unit).id})).cookie)

@@ -1,6 +1,11 @@
 import test from 'ava'
 import {levelsByPositionType, positionTypes} from '#modules/personnel'
-import {levelRank, positionLevels, salaryCeiling, typeOfLevel} from '#modules/personnel/position/position-level.ts'
+import {
+  inferPositionTypeFromLevel,
+  levelRank,
+  positionLevels,
+  salaryCeiling,
+} from '#modules/personnel/position/position-level.ts'
 
 test('there are thirteen position levels across four position types', (t) => {
   t.is(positionTypes.flatMap((type) => levelsByPositionType[type]).length, 13)
@@ -14,7 +19,7 @@ test('`levelRank` ranks a senior level above a junior level, and returns -1 for 
 
 test('the levels ต้น (primary) and สูง (higher) belong to two position types, and every other level to one', (t) => {
   t.deepEqual(
-    positionLevels.filter((level) => typeOfLevel(level) === null),
+    positionLevels.filter((level) => inferPositionTypeFromLevel(level) === null),
     ['ต้น', 'สูง'],
   )
 })

@@ -6,7 +6,7 @@ import {
   changePosition,
   createPosition,
   freezePosition,
-  releasePosition,
+  unfreezePosition,
 } from '#modules/personnel/position/position.actions.ts'
 import {
   listPositionStates,
@@ -18,14 +18,14 @@ import {testDeps} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const unitId = named(treasury).id
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const act = <T>(what: (tx: Tx) => Promise<T>) => transact(deps, caller, what)
@@ -102,7 +102,7 @@ test('a position can be frozen and unfrozen with a reason, and can be abolished 
   const input = {since: '2027-01-01', reason: 'มาตรการบริหารกำลังคน'}
   await act((tx) => freezePosition(tx, id, {...input, version: 1}))
   t.is((await refused((tx) => freezePosition(tx, id, {...input, version: 2})))[1], 'position.problem.frozenAlready')
-  await act((tx) => releasePosition(tx, id, {...input, version: 2}))
+  await act((tx) => unfreezePosition(tx, id, {...input, version: 2}))
   const holder = await insertTestOfficial(deps, unitId, {positionNumber: '1001'})
   t.is((await refused((tx) => abolishPosition(tx, id, {...input, version: 3})))[1], 'position.problem.occupied', holder)
   const empty = await act((tx) => createPosition(tx, {...positionInput(unitId, {number: '1002'}), since: null}))

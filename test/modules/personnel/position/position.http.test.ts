@@ -5,7 +5,7 @@ import {person} from '../../../support/people.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 import {submitWithReason} from '../../../support/retype.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -13,7 +13,7 @@ const health = 'สำนักงานสาธารณสุขจังห�
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const client = await serve(t, deps)
   const sign = async (roles: Role[], unit: string) => {
     const {cookie} = await person(deps, {roles, unitId: named(unit).id})

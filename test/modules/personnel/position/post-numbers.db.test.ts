@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
-import {formatWithCommas, plainNumber} from '#thai'
+import {formatWithCommas, normaliseIdentifierNumber} from '#thai'
 import {serve, testDeps} from '../../../support/app.ts'
-import {formFile} from '../../../support/formats/table-forms.ts'
+import {readSampleSpreadsheet} from '../../../support/formats/table-forms.ts'
 import {quick} from '../../../support/marks.ts'
 import {person as account} from '../../../support/people.ts'
 import {newOfficialInput} from '../../../support/personnel/official-form.ts'
@@ -16,7 +16,7 @@ import {
   personnelWorkbookRow,
 } from '../../../support/personnel/personnel-file.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const office = 'สำนักงานจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -28,14 +28,14 @@ const row = (n: number, unit: string, positionNumber: string, more: PersonnelWor
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const head = (unit: string) => account(deps, {roles: ['hr-head'], unitId: named(unit).id})
   const {caller, cookie} = await head('จังหวัดมุกดาหาร')
   return {
     deps,
     unitId: named(office).id,
     head,
-    bring: (name: string) => importOfficials(deps, caller, formFile(name), {alone: true}),
+    bring: (name: string) => importOfficials(deps, caller, readSampleSpreadsheet(name), {alone: true}),
     client: async () => (await serve(t, deps)).as(cookie),
     post(unit: string, number: string) {
       const {id, ministry} = named(unit)
@@ -143,6 +143,6 @@ test('a position number written as 9,001 is read as 9001 in workbooks, forms and
 
 quick(test)('`plainNumber` removes commas only if they are valid thousands separators', (t) => {
   for (let number = 7; number < 1e9; number = number * 3 + 1)
-    t.is(plainNumber(`${formatWithCommas(number)}.00`), String(number))
-  for (const other of ['12,13', '9,0011', '1234,567', '0,001', 'ก 9,001']) t.is(plainNumber(other), other)
+    t.is(normaliseIdentifierNumber(`${formatWithCommas(number)}.00`), String(number))
+  for (const other of ['12,13', '9,0011', '1234,567', '0,001', 'ก 9,001']) t.is(normaliseIdentifierNumber(other), other)
 })

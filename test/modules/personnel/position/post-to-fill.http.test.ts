@@ -3,7 +3,7 @@ import {type Tx, transact} from '#core'
 import type {Refusal} from '#lib'
 import {toOfficialFormValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
-import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {abolishPosition, createPosition, freezePosition} from '#modules/personnel/position/position.actions.ts'
 import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {serve, testDeps} from '../../../support/app.ts'
@@ -11,20 +11,20 @@ import {consoleCaller} from '../../../support/console.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const caller = await consoleCaller(deps)
   const act = <T>(what: (tx: Tx) => Promise<T>) => transact(deps, caller, what)
   const post = (number: string, unit = treasury) =>
     act((tx) => createPosition(tx, {...positionInput(named(unit).id, {number}), since: null}))
   const move = async (id: string, positionNumber: string, more = {}) => {
-    const row = await visibleOfficial(deps.db, caller.ability, id)
+    const row = await findVisibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const way = {postingManner: 'change', postingSince: '1/1/2569'}
     const body = {

@@ -1,20 +1,20 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {probationEvaluationPath, probationRule} from '#modules/personnel/probation/probation.ts'
+import {probationEvaluationPath, probationRuleId} from '#modules/personnel/probation/probation.ts'
 import {createLinkedForm} from '../../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../../duties/scenarios.ts'
 import {serve} from '../../../support/app.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {person} from '../../../support/people.ts'
-import {officeWithFile} from '../../../support/personnel/probation.ts'
+import {setUpOfficeWithPersonnelFile} from '../../../support/personnel/probation.ts'
 
 const overdue = {onProbationSince: '2026-06-01', probationEvaluations: '1'}
 const leaving = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '2027-01-15'}
-const states = async (deps: Deps, rule = probationRule) =>
+const states = async (deps: Deps, rule = probationRuleId) =>
   (await checkAndListRuleResults({deps}, rule, {full: true})).map(({state}) => state)
 
 test('a late probation evaluation remains a breach after the official passes probation or leaves, until its date is corrected', async (t) => {
-  const {deps, evaluate, pass, change} = await officeWithFile(t, overdue)
+  const {deps, evaluate, pass, change} = await setUpOfficeWithPersonnelFile(t, overdue)
   await evaluate('2026-12-02')
   t.deepEqual(await states(deps), ['late', 'due'])
   await pass('2027-01-15')
@@ -26,7 +26,10 @@ test('a late probation evaluation remains a breach after the official passes pro
 })
 
 test('after the last probation evaluation, HR has a task to draft the result order until that order exists', async (t) => {
-  const {deps, id, pass} = await officeWithFile(t, {onProbationSince: '2026-07-20', probationEvaluations: '1'})
+  const {deps, id, pass} = await setUpOfficeWithPersonnelFile(t, {
+    onProbationSince: '2026-07-20',
+    probationEvaluations: '1',
+  })
   const {id: unitId} = await deps.db
     .selectFrom('unit')
     .select('id')
@@ -44,16 +47,16 @@ test('after the last probation evaluation, HR has a task to draft the result ord
 })
 
 test('a dated evaluation is checked against the corrected probation start, and survives clearing the probation fields', async (t) => {
-  const {deps, evaluate, change} = await officeWithFile(t, overdue)
+  const {deps, evaluate, change} = await setUpOfficeWithPersonnelFile(t, overdue)
   await evaluate('2026-12-20')
   await change({onProbationSince: '2026-06-10'})
   await change({onProbationSince: '', probationEvaluations: ''})
-  t.like(await checkAndListRuleResults({deps}, probationRule), [{state: 'late', dueOn: '2026-12-10'}])
+  t.like(await checkAndListRuleResults({deps}, probationRuleId), [{state: 'late', dueOn: '2026-12-10'}])
 })
 
 test('whether an undated evaluation entered after the deadline was on time stays undecided until its date is supplied', async (t) => {
-  const {deps, owner} = await officeWithFile(t, {...overdue, probationEvaluations: '2'})
-  const result = (await checkAndListRuleResults({deps}, probationRule)).find(({state}) => state === 'undecided')
+  const {deps, owner} = await setUpOfficeWithPersonnelFile(t, {...overdue, probationEvaluations: '2'})
+  const result = (await checkAndListRuleResults({deps}, probationRuleId)).find(({state}) => state === 'undecided')
   const {mend} = (await owner.getJson(`/compliance/results/${result?.id}`)).json()
   t.deepEqual(await htmlProblems((await owner.get(mend.href)).text), [])
   await createLinkedForm(t, owner, mend.href).send({evaluatedOn: '2026-12-01'})
@@ -61,7 +64,10 @@ test('whether an undated evaluation entered after the deadline was on time stays
 })
 
 test('an undated evaluation entered before the deadline is treated as on time, even if the personnel file changes afterwards', async (t) => {
-  const {deps, pass} = await officeWithFile(t, {onProbationSince: '2026-07-15', probationEvaluations: '2'})
+  const {deps, pass} = await setUpOfficeWithPersonnelFile(t, {
+    onProbationSince: '2026-07-15',
+    probationEvaluations: '2',
+  })
   setToday(deps, '2027-02-01')
   await pass('2027-02-01')
   t.deepEqual(await states(deps), ['met', 'met'])
@@ -72,7 +78,12 @@ test('an official’s leaving the service keeps existing probation and absence b
     ['2026-06-01', '2026-12-01', ['past']],
     ['2026-08-01', '2027-01-10', []],
   ] as const) {
-    const {deps} = await officeWithFile(t, {onProbationSince, absentSince, absenceExcused: 'no', ...leaving})
+    const {deps} = await setUpOfficeWithPersonnelFile(t, {
+      onProbationSince,
+      absentSince,
+      absenceExcused: 'no',
+      ...leaving,
+    })
     setToday(deps, '2027-12-01')
     t.deepEqual(await states(deps), [...expected])
     t.deepEqual(await states(deps, 'civil-service/absence-over-15-days'), [...expected])
@@ -80,7 +91,7 @@ test('an official’s leaving the service keeps existing probation and absence b
 })
 
 test('invalid evaluation dates and corrections without a reason are rejected, and removing an evaluation makes it outstanding again', async (t) => {
-  const {deps, owner, id, as, evaluate} = await officeWithFile(t, overdue)
+  const {deps, owner, id, as, evaluate} = await setUpOfficeWithPersonnelFile(t, overdue)
   await evaluate('2026-12-01')
   const version = String((await owner.getJson(probationEvaluationPath(id))).json().form.version)
   for (const [number, evaluatedOn, field] of [

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {retirementsPath} from '#modules/personnel/retirement/retirement-filter.ts'
-import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 
 const born = {birthDate: '5/3/2510'}
 
 test('the retirement list shows each official’s retirement order only to users who may read orders', async (t) => {
-  const {deps, treasury, inForce, page, as} = await hrDesk(t)
+  const {deps, treasury, inForce, page, as} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, {...born, firstName: 'กมล'})
   await insertOfficialFromForm(deps, 3, treasury, born)
   const href = await inForce({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
@@ -19,7 +19,7 @@ test('the retirement list shows each official’s retirement order only to users
 })
 
 test('each cell of the retirement notice carries its column label, for small screens', async (t) => {
-  const {deps, treasury, hr} = await hrDesk(t)
+  const {deps, treasury, hr} = await setUpPersonnelOrderOffice(t)
   await insertOfficialFromForm(deps, 2, treasury, born)
   t.regex((await hr.get(`${retirementsPath}/notice`)).text, /<td data-label="ตำแหน่ง">นักวิชาการเงินและบัญชีชำนาญการ</)
 })

@@ -12,7 +12,7 @@ import {serve, testDeps} from '../../../support/app.ts'
 import {quick} from '../../../support/marks.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -20,7 +20,7 @@ const province = 'จังหวัดมุกดาหาร'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const born = async (birthDate: string, more = {}) =>
     insertTestOfficial(deps, named(treasury).id, {birthDate, ...more})
   const ids = {

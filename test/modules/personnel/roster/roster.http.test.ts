@@ -12,7 +12,7 @@ import {consoleCaller} from '../../../support/console.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {newOfficialInput, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
-import {pageProblems, rosterOffice, rosterRowTexts} from '../../../support/personnel/roster.ts'
+import {listStatusOrHtmlErrors, rosterRowTexts, setUpStaffListOffice} from '../../../support/personnel/roster.ts'
 
 const lists = '/personnel/lists'
 const statistics = '/personnel/statistics'
@@ -37,7 +37,7 @@ async function counts(client: Client, query = '') {
 }
 
 test('a custom staff list shows the chosen columns, and can be filtered by age, years of service and retirement date', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล', {birthDate: '15/1/2515', enteredOn: '16/1/2540'})
   await add('ขจร', {birthDate: '16/1/2515', enteredOn: '15/1/2540'})
   await add('คมสัน', {birthDate: '2/10/2540', enteredOn: '1/4/2565'})
@@ -52,11 +52,11 @@ test('a custom staff list shows the chosen columns, and can be filtered by age, 
   t.deepEqual(await names('ageTo=54&serviceFrom=30'), ['ขจร'])
   t.deepEqual(await names('retiresOnFrom=2/10/2575'), ['คมสัน'])
   t.deepEqual(await names('status=พ้นจากราชการ'), ['งาม'])
-  t.deepEqual(await pageProblems(await inBrowser(hr, `${lists}?ageFrom=55`)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await inBrowser(hr, `${lists}?ageFrom=55`)), [])
 })
 
 test('the age column matches a calendar calculation on any as-of date', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   const born = ['1980-02-29', '1975-10-01', '1985-12-31']
   for (const [at, birthDate] of born.entries()) await add(`${'กขค'[at]}มล`, {birthDate})
   const ages = fc.asyncProperty(fc.integer({min: -2000, max: 2000}), async (days) => {
@@ -73,7 +73,7 @@ test('the age column matches a calendar calculation on any as-of date', async (t
 })
 
 test('years of service exclude breaks, and a list as of a past date shows that date’s salaries and staff', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   const {id} = await add('กมล', {enteredOn: '1/10/2555'})
   await postOfficialCorrection(hr, id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2566'})
   await postOfficialCorrection(hr, id, {status: 'ปฏิบัติราชการ', statusManner: 'change', statusSince: '1/10/2568'})
@@ -88,7 +88,7 @@ test('years of service exclude breaks, and a list as of a past date shows that d
 })
 
 test('national ID and salary appear only when their columns are chosen, and each such view is recorded in the trail', async (t) => {
-  const {deps, hr, add} = await rosterOffice(t)
+  const {deps, hr, add} = await setUpStaffListOffice(t)
   await add('กมล')
   for (const text of [(await inBrowser(hr, lists)).text, await workbook(hr, `${lists}/export.xlsx`)])
     t.notRegex(text, new RegExp(`25,?470|x-xxxx|${fakeNationalId(1)}`))
@@ -105,7 +105,7 @@ test('national ID and salary appear only when their columns are chosen, and each
 })
 
 test('a column that the reader may not read is neither offered nor shown, and cannot be inferred through filters', async (t) => {
-  const {as, add, own, other} = await rosterOffice(t)
+  const {as, add, own, other} = await setUpStaffListOffice(t)
   const head = await add('กมล')
   const colleague = await add('ขจร')
   await add('คมสัน', {}, other)
@@ -125,7 +125,7 @@ test('a column that the reader may not read is neither offered nor shown, and ca
 })
 
 test('the governor cannot find a birthday by asking for ages day by day', async (t) => {
-  const {as, add} = await rosterOffice(t)
+  const {as, add} = await setUpStaffListOffice(t)
   await add('กมล', {birthDate: '5/3/2531'})
   const governor = await as('governor')
   for (const day of ['4/3/2569', '5/3/2569', '30/9/2569'])
@@ -134,7 +134,7 @@ test('the governor cannot find a birthday by asking for ages day by day', async 
 })
 
 test('a saved list is private to its owner, is replaced when saved under the same name, and can be deleted', async (t) => {
-  const {hr, as} = await rosterOffice(t)
+  const {hr, as} = await setUpStaffListOffice(t)
   const saved = async (client: Client) => (await client.getJson(lists)).json().saved
   t.is((await hr.post(`${lists}/choice`, {columns: ['age', 'sex']})).location, `${lists}?columns=age%2Csex`)
   t.deepEqual(await saved(hr), [])
@@ -150,7 +150,7 @@ test('a saved list is private to its owner, is replaced when saved under the sam
 })
 
 test('invalid list options are all reported at their fields, and the form keeps the input', async (t) => {
-  const {hr} = await rosterOffice(t)
+  const {hr} = await setUpStaffListOffice(t)
   const sent = await hr.post(`${lists}/choice`, {ageFrom: '50', ageTo: '40', serviceTo: 'มาก', asOf: '31/2/2569'})
   t.is(sent.status, 422)
   for (const name of ['ageTo', 'serviceTo', 'asOf']) t.true(sent.text.includes(`href="#f-${name}"`), name)
@@ -163,7 +163,7 @@ test('invalid list options are all reported at their fields, and the form keeps 
 })
 
 test('staff statistics show "not recorded" and "none" as different groups, and each number links to the matching officials', async (t) => {
-  const {hr, add, other} = await rosterOffice(t)
+  const {hr, add, other} = await setUpStaffListOffice(t)
   await add('กมล', {title: 'ว่าที่ร้อยตรี', education: ''})
   await add('ขวัญ', {title: 'นางสาว', education: 'ศศ.ม.', birthDate: '15/1/2515'}, other)
   await add('คมสัน', {personnelType: 'พนักงานราชการ', education: 'ช่างไม้'})
@@ -184,11 +184,11 @@ test('staff statistics show "not recorded" and "none" as different groups, and e
     }
   }
   t.regex(await workbook(hr, `${statistics}/export.xlsx`), /ปริญญาโท.*33\.3/)
-  t.deepEqual(await pageProblems(await hr.get(statistics)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(statistics)), [])
 })
 
 test('a staff list that is loaded in several batches has the correct total, and its pages neither skip nor repeat rows', async (t) => {
-  const {deps, hr, own} = await rosterOffice(t)
+  const {deps, hr, own} = await setUpStaffListOffice(t)
   const rows = Array.from({length: 1100}, (_, at) => {
     const form = newOfficialInput(at + 1, own, {title: at % 10 === 0 ? 'นาง' : 'นาย'})
     const {values} = readOfficialForm(form as OfficialFormBody, deps.clock.today(), true)
@@ -209,7 +209,7 @@ test('a staff list that is loaded in several batches has the correct total, and 
 })
 
 test('education statistics use a recorded degree from its award date, if it is higher than the level in the free-text education field', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   const {id} = await add('กมล')
   const degree = {validFrom: '1/6/2565', educationLevel: 'master', degree: 'รัฐศาสตรมหาบัณฑิต', institution: 'มข.'}
   t.is((await hr.post(`/personnel/officials/${id}/entries/education`, degree)).status, 303)
@@ -218,14 +218,14 @@ test('education statistics use a recorded degree from its award date, if it is h
 })
 
 test('a roster can be exported by a background job', async (t) => {
-  const {as, own} = await rosterOffice(t)
+  const {as, own} = await setUpStaffListOffice(t)
   const clerk = await as('agency-hr-clerk', own)
   t.regex((await clerk.post(`${lists}/export`, {list: 'columns=age'})).location ?? '', /^\/jobs\//)
   t.is((await clerk.postJson(`${lists}/export`, {list: 'columns=age'})).status, 201)
 })
 
 test('the column chooser keeps the filters of the officials list', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล', {})
   await add('งาม', {status: 'พ้นจากราชการ'})
   const page = async (path: string) => (await hr.getJson(path)).json()

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {pageProblems, rosterOffice} from '../../../support/personnel/roster.ts'
+import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../support/personnel/roster.ts'
 
 const directory = '/personnel/directory'
 
 type Box = {name: string; head: {name: string} | null; count: number; below: Box[]}
 
 test('the directory shows all staff each official’s name, position and office telephone, but no personal data', async (t) => {
-  const {hr, as, add, own, other, units} = await rosterOffice(t)
+  const {hr, as, add, own, other, units} = await setUpStaffListOffice(t)
   const group = units.find(({kind}) => kind === 'group')
   const me = await add('กมล', {phone: '0812345678'})
   await add('ขจร', {phone: '042111222', status: 'พักราชการ'}, other)
@@ -27,13 +27,13 @@ test('the directory shows all staff each official’s name, position and office 
   t.notRegex(page.text, /0812345678|042111222|พักราชการ|mukdahan\.example/)
   for (const query of ['q=ขจร', `unit=${other}`])
     t.like((await reader.getJson(`${directory}?${query}`)).json().items, {length: 1})
-  t.deepEqual(await pageProblems(await reader.get(directory)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await reader.get(directory)), [])
   const administrator = await as('administrator')
   for (const path of ['', '/chart', '/filters']) t.is((await administrator.get(directory + path)).status, 404)
 })
 
 test('only a unit’s registrars can change its telephone number, and a mobile number needs confirmation', async (t) => {
-  const {as, own, other} = await rosterOffice(t)
+  const {as, own, other} = await setUpStaffListOffice(t)
   const clerk = await as('agency-hr-clerk', own)
   const send = (unit: string, phone: string, version = '1') =>
     clerk.post(`${directory}/units/${unit}`, {phone, version, confirmed: 'none'})
@@ -45,7 +45,7 @@ test('only a unit’s registrars can change its telephone number, and a mobile n
 })
 
 test('the organisation chart counts staff including subunits, and names a head only if exactly one official qualifies', async (t) => {
-  const {hr, add, own, other, units} = await rosterOffice(t)
+  const {hr, add, own, other, units} = await setUpStaffListOffice(t)
   const director = {positionTitle: 'ผู้อำนวยการ', positionType: 'อำนวยการ', positionLevel: 'สูง'}
   await add('กมล', director)
   await add('ขจร')
@@ -57,5 +57,5 @@ test('the organisation chart counts staff including subunits, and names a head o
   t.is(top?.count, 4)
   t.like(boxOf(own), {count: 2, head: {name: 'นายกมล ใจดี'}})
   t.like(boxOf(other), {count: 2, head: null})
-  t.deepEqual(await pageProblems(await hr.get(`${directory}/chart`)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(`${directory}/chart`)), [])
 })

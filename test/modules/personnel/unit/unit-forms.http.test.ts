@@ -1,20 +1,20 @@
 import test from 'ava'
 import {allUnits} from '#modules/personnel/unit/unit.store.ts'
-import {unitsForm} from '#modules/personnel/unit/unit-table-form.ts'
+import {unitImportFormat} from '#modules/personnel/unit/unit-table-form.ts'
 import {onceOf} from '../../../support/database.ts'
-import {formFile, readCleanTable, tableLayouts} from '../../../support/formats/table-forms.ts'
+import {readCleanTable, readSampleSpreadsheet, tableLayouts} from '../../../support/formats/table-forms.ts'
 import {
   assertSameAcrossLayouts,
-  importingOffice,
   listImportQuestions,
   replaceTableTexts,
+  setUpTableImportOffice,
   workbookWithLayouts,
 } from '../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 const list = '/personnel/units'
 const path = `${list}/import`
-const control = () => readCleanTable(formFile('90-units-control.csv'))
+const control = () => readCleanTable(readSampleSpreadsheet('90-units-control.csv'))
 
 for (const name of [
   '90-units-control.csv',
@@ -24,8 +24,8 @@ for (const name of [
   '94-units-only-new.csv',
 ])
   once(`importing the file ${name} adds two agencies to the province`, async (t) => {
-    const {deps, upload, id} = await importingOffice(t, 'administrator')
-    t.is((await upload(path, formFile(name))).location, list)
+    const {deps, upload, id} = await setUpTableImportOffice(t, 'administrator')
+    t.is((await upload(path, readSampleSpreadsheet(name))).location, list)
     const units = await allUnits(deps.db)
     const agency = {kind: 'agency', parentId: id('จังหวัดมุกดาหาร'), provinceId: id('จังหวัดมุกดาหาร')}
     t.is(units.length, 53)
@@ -36,7 +36,7 @@ for (const name of [
   })
 
 once('an office name written informally matches the existing unit instead of creating another', async (t) => {
-  const {deps, upload} = await importingOffice(t, 'administrator')
+  const {deps, upload} = await setUpTableImportOffice(t, 'administrator')
   const rows = ['สนง.คลังจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัด'].map((name) => [
     name,
     null,
@@ -50,7 +50,7 @@ once('an office name written informally matches the existing unit instead of cre
 })
 
 once('the example table gives the same units in every layout and combination of layouts', async (t) => {
-  const {deps, upload, page, answer, download} = await importingOffice(t, 'administrator')
+  const {deps, upload, page, answer, download} = await setUpTableImportOffice(t, 'administrator')
   const clean = await download(`${path}/example.csv`)
   for (const layout of tableLayouts) {
     // Appends the layout to the names, so that each layout imports a different province.
@@ -59,11 +59,11 @@ once('the example table gives the same units in every layout and combination of 
     if (location !== list) await answer(await page(location), '')
     t.is((await allUnits(deps.db)).filter(({name}) => name.endsWith(` ${layout}`)).length, 51, layout)
   }
-  assertSameAcrossLayouts(t, clean, unitsForm)
+  assertSameAcrossLayouts(t, clean, unitImportFormat)
 })
 
 test('no unit is added until questions about an unknown heading and unit type are answered, and the answers are remembered', async (t) => {
-  const {deps, send, answered} = await importingOffice(t, 'administrator')
+  const {deps, send, answered} = await setUpTableImportOffice(t, 'administrator')
   const file = workbookWithLayouts(replaceTableTexts(await control(), {parent: 'หน่วยเหนือ', agency: 'ภูมิภาค'}))
   const first = await send(path, file)
   t.deepEqual(listImportQuestions(first), ['หน่วยเหนือ'])
@@ -76,7 +76,7 @@ test('no unit is added until questions about an unknown heading and unit type ar
 })
 
 test('an invalid row is reported with its sheet, and missing columns are reported at the upload field', async (t) => {
-  const {send, upload, answer} = await importingOffice(t, 'administrator')
+  const {send, upload, answer} = await setUpTableImportOffice(t, 'administrator')
   const sent = await send(
     path,
     workbookWithLayouts(replaceTableTexts(await control(), {กระทรวงแรงงาน: '#N/A'}), 'sheets'),

@@ -2,16 +2,16 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {type Caller, can, type Deps, loadRecordEvents, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
-import {closeUnit, mergeUnit, moveUnit, openUnit, renameUnit} from '#modules/personnel/unit/unit.actions.ts'
+import {closeUnit, createUnit, mergeUnit, moveUnit, renameUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {newUnitFields} from '#modules/personnel/unit/unit.fields.ts'
-import {listUnitStates, listUnitsOnDate, visibleUnit} from '#modules/personnel/unit/unit.store.ts'
+import {findVisibleUnit, listUnitStates, listUnitsOnDate} from '#modules/personnel/unit/unit.store.ts'
 import {collectUnitSubtree, type Unit, unitTrees} from '#modules/personnel/unit/unit.ts'
 import {parseFields} from '#web'
 import {testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const today = '2027-01-15'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -22,9 +22,9 @@ const provincialOffice = 'สำนักงานจังหวัดมุก
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t, {today})
-  const {named, units} = await seededUnits(deps)
+  const {named, units} = await seedTestUnits(deps)
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: named(province).id})
-  const now = async (unit: Unit) => (await visibleUnit(deps.db, caller.ability, unit.id)) as Unit
+  const now = async (unit: Unit) => (await findVisibleUnit(deps.db, caller.ability, unit.id)) as Unit
   return {deps, named, units, caller, now}
 }
 
@@ -42,7 +42,7 @@ const keysOf = (error: Refusal) => [
 
 test('importing the same table of units again changes nothing', async (t) => {
   const {deps, units} = await office(t)
-  const again = await seededUnits(deps)
+  const again = await seedTestUnits(deps)
   t.deepEqual(again.units, units)
   t.is(units.length, 51)
 })
@@ -75,7 +75,7 @@ test('a new unit exists from its opening date, and is immediately within the sco
     since: '1/10/2569',
   })
   const before = await deps.db.selectFrom('account').select(['id', 'accessVersion']).execute()
-  const id = await doing(deps, caller, (tx) => openUnit(tx, input))
+  const id = await doing(deps, caller, (tx) => createUnit(tx, input))
   const after = await deps.db.selectFrom('account').select(['id', 'accessVersion']).execute()
   t.deepEqual(
     after.map(({accessVersion}) => accessVersion),
@@ -253,7 +253,7 @@ test('after any sequence of moves, every unit still descends from the province, 
       fc.constantFrom(...some),
       fc.constantFrom(...some),
       async (unit, parent, superior) => {
-        const current = await visibleUnit(deps.db, caller.ability, unit.id)
+        const current = await findVisibleUnit(deps.db, caller.ability, unit.id)
         const place = {parentId: parent.id, reportsToId: superior.id, since: today, version: current?.version ?? 0}
         await doing(deps, caller, (tx) => moveUnit(tx, unit.id, place)).catch((error) => {
           if (!(error instanceof Refusal)) throw error

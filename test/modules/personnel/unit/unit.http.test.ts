@@ -4,7 +4,7 @@ import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
 import {submitWithReason} from '../../../support/retype.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -13,7 +13,7 @@ const auditUnit = 'หน่วยงานตรวจสอบภายใน'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const client = await serve(t, deps)
   const sign = async (roles: Role[], unit?: string) => {
     const {cookie} = await person(deps, {roles, unitId: unit ? named(unit).id : null})

@@ -1,7 +1,13 @@
 import test from 'ava'
 import * as fc from 'fast-check'
 import type {Cell} from '#lib/sheets'
-import {buildRejectedRowsSheet, buildTestSheet, goodOfficial, goodRow, readTestRows} from './one-row.ts'
+import {
+  buildRejectedRowsSheet,
+  buildTestSheet,
+  expectedParsedOfficial,
+  readTestRows,
+  validWorkbookRow,
+} from './one-row.ts'
 
 /** For each column heading, several differently formatted cells that must all be parsed as the same value. */
 const styles: Record<string, Cell[]> = {
@@ -45,7 +51,7 @@ test('every combination of equivalent cell formats is read as the same official'
     fc.property(written, (cells) => {
       const {rows, problems} = readTestRows(cells)
       t.deepEqual(problems, [])
-      t.deepEqual(rows[0]?.official, goodOfficial)
+      t.deepEqual(rows[0]?.official, expectedParsedOfficial)
     }),
     {numRuns: 500},
   )
@@ -80,7 +86,7 @@ const anyCell: fc.Arbitrary<Cell> = fc.oneof(
 )
 
 test('for arbitrary cell contents, each row is either read as an official or rejected with a reason', (t) => {
-  const row = fc.dictionary(fc.constantFrom(...Object.keys(goodRow)), anyCell, {minKeys: 1})
+  const row = fc.dictionary(fc.constantFrom(...Object.keys(validWorkbookRow)), anyCell, {minKeys: 1})
   fc.assert(
     fc.property(fc.array(row, {minLength: 1, maxLength: 4}), (changes) => {
       const {read, rows, refused, problems, table} = readTestRows(...changes)

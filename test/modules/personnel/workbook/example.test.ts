@@ -6,14 +6,14 @@ import {readOfficialsFile} from '#modules/personnel/workbook/read-officials-file
 import {
   exampleUnits,
   generatedHeadings,
-  generatedToday,
+  generatedOfficialsReferenceDate,
   generateOfficials,
   officialsWorkbook,
 } from '../../../../bench/officials-generator.ts'
 
 const units = exampleUnits()
 const file = () => readFileSync('src/example/data/officials-mukdahan.xlsx')
-const options = {units, today: generatedToday}
+const options = {units, today: generatedOfficialsReferenceDate}
 
 test('the example workbook has 420 rows, of which 30 are rejected at the expected cells', async (t) => {
   const {read, rows, refused, problems} = await readOfficialsFile(file(), options)

@@ -1,22 +1,22 @@
 import test from 'ava'
-import {buildTestSheet, goodRow, readTestRows, readTestSheets} from './one-row.ts'
+import {buildTestSheet, readTestRows, readTestSheets, validWorkbookRow} from './one-row.ts'
 
 const withHeadings = (headings: (string | null)[], ...rows: {row: number; cells: (string | null)[]}[]) =>
   readTestSheets({name: '', rows: [{row: 1, cells: headings}, ...rows], from1904: false})
 
 test('the columns may appear in any order', (t) => {
-  const headings = Object.keys(goodRow).toReversed()
-  const {rows} = withHeadings(headings, {row: 2, cells: headings.map((heading) => String(goodRow[heading]))})
+  const headings = Object.keys(validWorkbookRow).toReversed()
+  const {rows} = withHeadings(headings, {row: 2, cells: headings.map((heading) => String(validWorkbookRow[heading]))})
   t.is(rows[0]?.official.surname, 'ใจดี')
 })
 
 test('spaces, line breaks, stars and brackets in a heading are ignored', (t) => {
-  const headings = Object.keys(goodRow).map((heading) => {
+  const headings = Object.keys(validWorkbookRow).map((heading) => {
     if (heading === 'เงินเดือน') return 'เงินเดือน (บาท)'
     if (heading === 'วันเกิด') return ' วัน เกิด *\n(วว/ดด/ปปปป)'
     return heading === 'คำนำหน้า' ? 'คํานําหน้า' : heading
   })
-  const {rows, table} = withHeadings(headings, {row: 2, cells: Object.values(goodRow).map(String)})
+  const {rows, table} = withHeadings(headings, {row: 2, cells: Object.values(validWorkbookRow).map(String)})
   t.like(rows[0]?.official, {birthDate: '1988-03-05', salary: 2_547_000, title: 'นาย'})
   t.deepEqual(table.remarks, [])
 })

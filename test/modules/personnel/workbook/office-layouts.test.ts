@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import test from 'ava'
 import * as fc from 'fast-check'
 import {type Cell, isDateCell, type MergedRange, type Sheet} from '#lib/sheets'
-import {openQuestions} from '#lib/tables'
+import {listUnansweredImportQuestions} from '#lib/tables'
 import {parseOfficialSheets} from '#modules/personnel/workbook/read-officials.ts'
 import type {WorkbookReading} from '#modules/personnel/workbook/reading.ts'
 import {daysBetween, formatDay} from '#thai'
@@ -11,14 +11,14 @@ import {exampleUnits} from '../../../../bench/officials-generator.ts'
 import {
   applyTableLayouts,
   type CleanTable,
-  formFile,
   readCleanTable,
+  readSampleSpreadsheet,
   tableLayouts,
 } from '../../../support/formats/table-forms.ts'
 import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 import {buildTestSheet, readTestOfficial, readTestRows, readTestSheets, today, workbookTestUnits} from './one-row.ts'
 
-const asked = ({table}: WorkbookReading) => openQuestions(table).map(({id}) => id)
+const asked = ({table}: WorkbookReading) => listUnansweredImportQuestions(table).map(({id}) => id)
 const remarked = ({table}: WorkbookReading) => table.remarks.map(({problem}) => problem.key.replace('table.', ''))
 const unitsOf = ({rows}: WorkbookReading) => rows.map(({official}) => official.unitId)
 const births = ({rows}: WorkbookReading) => rows.map(({official}) => official.birthDate)
@@ -71,7 +71,7 @@ test('section rows set the office, group and staff category, and rows under an u
     const reading = readTestSheets(sheet([head, ...lines, unknown, one(4), one(5)]))
     t.deepEqual(unitsOf(reading), ['office', 'hr', 'treasury'])
     t.like(reading.rows[2]?.official, {personnelType: 'พนักงานราชการ', surname: 'ณ นคร'})
-    t.like(openQuestions(reading.table), [{value: 'ด่านศุลกากร', rows: 2}])
+    t.like(listUnansweredImportQuestions(reading.table), [{value: 'ด่านศุลกากร', rows: 2}])
   }
 })
 
@@ -181,7 +181,7 @@ test('all rows of a table without headings are read once its date columns are id
 
 test('when cells below an office name are empty, the import asks the user once whether they mean the office above', (t) => {
   const table = sheet([[...head, 'สังกัด'], one(1, treasury), one(2), one(3)])
-  t.like(openQuestions(readTestSheets(table).table), [{id: 'above:unit', rows: 2}])
+  t.like(listUnansweredImportQuestions(readTestSheets(table).table), [{id: 'above:unit', rows: 2}])
   t.is(readTestSheets(table, {'above:unit': 'asAbove'}).rows.length, 3)
 })
 
@@ -265,7 +265,7 @@ test('an office outside the uploader’s scope is reported as out of scope rathe
 
 test('the import asks the user once about a repeated unknown value, suggests the closest match first, and asks at most 50 questions', (t) => {
   const questions = (length: number, office: (at: number) => string) =>
-    openQuestions(
+    listUnansweredImportQuestions(
       readTestSheets(sheet([[...head, 'สังกัด'], ...Array.from({length}, (_, at) => one(at, office(at)))])).table,
     )
   for (const rows of [10, 3000]) {
@@ -389,7 +389,7 @@ const days: Record<string, (day: string) => Cell> = {
 }
 
 test('any combination of layouts and cell formats gives the same officials as the clean table, after any date questions are answered', async (t) => {
-  const clean = await readCleanTable(formFile('00-base.xlsx'))
+  const clean = await readCleanTable(readSampleSpreadsheet('00-base.xlsx'))
   const options = {units: exampleUnits(), today}
   const officials = ({rows}: WorkbookReading) => rows.map(({official}) => official)
   const right = officials(parseOfficialSheets(applyTableLayouts(clean, []), options))

@@ -6,7 +6,7 @@ import type {Cell, Sheet} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import type {ImportAnswers} from '#lib/tables'
 import {personnelWorkbookColumns} from '#modules/personnel/workbook/columns.ts'
-import {officialsTable, parseOfficialSheets} from '#modules/personnel/workbook/read-officials.ts'
+import {parseOfficialSheets, readOfficialsTable} from '#modules/personnel/workbook/read-officials.ts'
 import type {ParsedOfficial, WorkbookReading} from '#modules/personnel/workbook/reading.ts'
 import type {ImportUnit} from '#modules/personnel/workbook/unit-lookup.ts'
 import {buildRejectedRowsWorkbook} from '#services/imports'
@@ -41,7 +41,7 @@ export const workbookTestUnits: ImportUnit[] = [
   unit('district', 'ที่ทำการปกครองอำเภอเมืองมุกดาหาร', 'ปค.อ.เมืองมุกดาหาร', 'province', 'district-office'),
 ]
 
-export const goodRow: Record<string, Cell> = {
+export const validWorkbookRow: Record<string, Cell> = {
   เลขประจำตัวประชาชน: '9490211126489',
   คำนำหน้า: 'นาย',
   ชื่อ: 'สมชาย',
@@ -63,7 +63,7 @@ export const goodRow: Record<string, Cell> = {
   สถานะ: 'ปฏิบัติราชการ',
 }
 
-export const goodOfficial: ParsedOfficial = {
+export const expectedParsedOfficial: ParsedOfficial = {
   nationalId: '9490211126489',
   title: 'นาย',
   firstName: 'สมชาย',
@@ -101,7 +101,7 @@ export function buildTestSheet(...changes: CellOverrides[]): Sheet {
   const headings = [...known, ...new Set(others)].filter((heading) => !left.has(heading))
   const rows = changes.map((change, at) => {
     const row: Record<string, Cell | undefined> = {
-      ...goodRow,
+      ...validWorkbookRow,
       เลขประจำตัวประชาชน: validNationalIds[at] ?? null,
       เลขที่ตำแหน่ง: String(at + 11),
       ...change,
@@ -124,7 +124,7 @@ export function readTestSheets(sheets: Sheet | Sheet[], answers: ImportAnswers =
 /** Builds the downloadable workbook of a sheet's rejected rows, and parses it back into a sheet. */
 export async function buildRejectedRowsSheet(sheet: Sheet, lang: Lang = 'th'): Promise<Sheet> {
   const {refused} = readTestSheets(sheet)
-  const table = officialsTable([sheet], {units: workbookTestUnits, today}).plain(refused.map(({row}) => row))
+  const table = readOfficialsTable([sheet], {units: workbookTestUnits, today}).plain(refused.map(({row}) => row))
   return (await parseSheets(await buildRejectedRowsWorkbook(table, refused, lang)))[0]!
 }
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {goodOfficial, listTestRowErrors, listTestRowHints, readTestOfficial} from './one-row.ts'
+import {expectedParsedOfficial, listTestRowErrors, listTestRowHints, readTestOfficial} from './one-row.ts'
 
 const id = 'เลขประจำตัวประชาชน'
 
@@ -72,5 +72,5 @@ test('names containing tags, formulas, emoji or digits are rejected', (t) => {
     t.is(listTestRowErrors({นามสกุล: bad})[0]?.[0], 'นามสกุล', bad)
   }
   t.deepEqual(listTestRowErrors({นามสกุล: null}), [['นามสกุล', 'workbook.cell.missing']])
-  t.is(readTestOfficial({}).surname, goodOfficial.surname)
+  t.is(readTestOfficial({}).surname, expectedParsedOfficial.surname)
 })

@@ -3,7 +3,7 @@ import type {Cell, Sheet} from '#lib/sheets'
 import {
   buildRejectedRowsSheet,
   buildTestSheet,
-  goodOfficial,
+  expectedParsedOfficial,
   readTestRows,
   readTestSheets,
   validNationalIds,
@@ -51,7 +51,7 @@ test('an unchanged rejected-rows workbook is rejected for the same reasons, and 
   const corrected = readTestSheets(
     mended(sheet, 2, {เงินเดือน: '25470', วันเกิด: '5/3/2531', ชื่อ: 'สมชาย', เลขที่ตำแหน่ง: '11', โทรศัพท์: '042-000-001'}),
   )
-  t.deepEqual(corrected.rows[0]?.official, {...goodOfficial, nationalId: validNationalIds[1]!})
+  t.deepEqual(corrected.rows[0]?.official, {...expectedParsedOfficial, nationalId: validNationalIds[1]!})
   t.true(corrected.table.remarks.every(({problem}) => problem.key === 'workbook.heading.extra'))
 })
 

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Cell} from '#lib/sheets'
 import {
   buildTestSheet,
-  goodOfficial,
+  expectedParsedOfficial,
   listTestRowErrors,
   readTestOfficial,
   readTestRows,
@@ -12,7 +12,7 @@ import {
 test('a valid row is read as the expected official, without errors or warnings', (t) => {
   const {read, rows, refused, problems, warnings} = readTestRows({})
   t.is(read, 1)
-  t.deepEqual(rows[0]?.official, goodOfficial)
+  t.deepEqual(rows[0]?.official, expectedParsedOfficial)
   t.deepEqual([refused, problems, warnings], [[], [], []])
 })
 
@@ -109,7 +109,7 @@ test('an optional cell may be empty, or hold a lone dash', (t) => {
   for (const empty of [null, ' ', '-', '–']) {
     const official = readTestOfficial(Object.fromEntries(optional.map((heading) => [heading, empty])))
     t.deepEqual(official, {
-      ...goodOfficial,
+      ...expectedParsedOfficial,
       unitId: 'office',
       salary: null,
       positionSince: null,

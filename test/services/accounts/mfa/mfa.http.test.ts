@@ -9,11 +9,11 @@ import {onceOf} from '../../../support/database.ts'
 import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
 import {
-  factorOffice,
+  createUserWithPassword,
   generateTotpCode,
   hasValidSession,
   password,
-  personWithPassword,
+  setUpTwoFactorAuthOffice,
   withSessionFromResponse,
 } from '../../../support/services/mfa.ts'
 
@@ -26,8 +26,8 @@ quick(once)('authenticator codes match the test vectors of RFC 6238', (t) => {
 })
 
 test('an authenticator app is activated by its first correct code, after which a password alone leads only to the second-factor prompt', async (t) => {
-  const {deps, signIn, addApp, wait} = await factorOffice(t)
-  const who = await personWithPassword(deps)
+  const {deps, signIn, addApp, wait} = await setUpTwoFactorAuthOffice(t)
+  const who = await createUserWithPassword(deps)
   const client = await signIn(who)
   const {key} = (await client.getJson('/sign-in/factor/app')).json()
   t.is((await client.post('/sign-in/factor/app', {code: generateTotpCode(key, deps.clock.now(), 600)})).status, 422)
@@ -60,7 +60,7 @@ test('an authenticator app is activated by its first correct code, after which a
 once(
   'a session awaiting the second factor cannot open pages or change factors, and can only sign out or expire',
   async (t) => {
-    const {deps, owner, signIn, wait} = await factorOffice(t)
+    const {deps, owner, signIn, wait} = await setUpTwoFactorAuthOffice(t)
     const who = await owner(['administrator', 'governor'])
     const atGate = await signIn(who)
     t.is((await atGate.getJson('/sign-in/factor')).status, 200, 'it is a session, and not nobody')
@@ -87,7 +87,7 @@ once(
 )
 
 test('a code works only once, even if sent twice concurrently, and 30 seconds of clock drift are tolerated', async (t) => {
-  const {deps, owner, pass, signIn, wait} = await factorOffice(t)
+  const {deps, owner, pass, signIn, wait} = await setUpTwoFactorAuthOffice(t)
   const who = await owner()
   const code = (seconds: number) => generateTotpCode(who.key, deps.clock.now(), seconds)
   t.regex((await pass(who, code(0))).text, /รหัสนี้ใช้ไปแล้ว/)
@@ -102,7 +102,7 @@ test('a code works only once, even if sent twice concurrently, and 30 seconds of
 })
 
 test('wrong authenticator codes block further attempts for a time, even after a new sign-in, but recovery codes keep working', async (t) => {
-  const {deps, owner, pass, wait} = await factorOffice(t)
+  const {deps, owner, pass, wait} = await setUpTwoFactorAuthOffice(t)
   const who = await owner()
   const code = (seconds: number) => generateTotpCode(who.key, deps.clock.now(), seconds)
   for (let turn = 0; turn < 5; turn++) t.is((await pass(who, code(600))).status, 422)
@@ -114,8 +114,8 @@ test('wrong authenticator codes block further attempts for a time, even after a 
 })
 
 test('changing second factors needs recent reauthentication: by password for the first factor, and by a factor afterwards', async (t) => {
-  const {deps, nobody, addApp, pass, signIn, wait} = await factorOffice(t)
-  const who = await personWithPassword(deps)
+  const {deps, nobody, addApp, pass, signIn, wait} = await setUpTwoFactorAuthOffice(t)
+  const who = await createUserWithPassword(deps)
   const client = nobody.as(who.cookie)
   const proof = '/sign-in/factor?to=%2Faccount%2Ffactor'
   wait(600)
@@ -139,15 +139,15 @@ test('changing second factors needs recent reauthentication: by password for the
   t.is((await pass(who, codes.split('\n')[0])).status, 303)
 
   const [{removal}] = (await client.getJson('/account/factor')).json().items
-  t.is((await (await signIn(await personWithPassword(deps))).post(removal.action)).status, 404)
+  t.is((await (await signIn(await createUserWithPassword(deps))).post(removal.action)).status, 404)
   await client.post(removal.action)
   t.true(await hasValidSession(await signIn(who)))
 })
 
 test('an office can require a second factor by role, starting from the next sign-in', async (t) => {
-  const {deps, nobody, asAdmin, demand, signIn, addApp} = await factorOffice(t)
-  const auditor = await personWithPassword(deps, ['auditor'])
-  const clerk = await personWithPassword(deps, ['front-office'])
+  const {deps, nobody, asAdmin, demand, signIn, addApp} = await setUpTwoFactorAuthOffice(t)
+  const auditor = await createUserWithPassword(deps, ['auditor'])
+  const clerk = await createUserWithPassword(deps, ['front-office'])
   t.is((await demand(['nobody' as never])).status, 422)
   await demand(['auditor', 'governor'])
   const setting = (await asAdmin.get('/settings/factor.roles')).text
@@ -170,7 +170,7 @@ test('an office can require a second factor by role, starting from the next sign
 })
 
 test('signing in by password link still requires the second factor, but demo sign-in does not', async (t) => {
-  const {nobody, asAdmin, owner} = await factorOffice(t, {demo: true})
+  const {nobody, asAdmin, owner} = await setUpTwoFactorAuthOffice(t, {demo: true})
   const who = await owner()
   const {pathname} = new URL((await asAdmin.postJson(`/accounts/${who.accountId}/links`)).json().link)
   const linked = withSessionFromResponse(nobody, await nobody.post(pathname, {password, passwordAgain: password}))
@@ -183,8 +183,8 @@ test('signing in by password link still requires the second factor, but demo sig
 })
 
 once('a page runs no extra queries for a user who has a second factor', async (t) => {
-  const {deps, owner, signIn} = await factorOffice(t)
-  const clients = [(await owner()).client, await signIn(await personWithPassword(deps))]
+  const {deps, owner, signIn} = await setUpTwoFactorAuthOffice(t)
+  const clients = [(await owner()).client, await signIn(await createUserWithPassword(deps))]
   const queries = countQueries(deps)
   const counts = []
   for (const client of clients) {
@@ -197,7 +197,7 @@ once('a page runs no extra queries for a user who has a second factor', async (t
 })
 
 test('recovery codes still work after the installation’s keys are replaced', async (t) => {
-  const {deps, owner, pass} = await factorOffice(t)
+  const {deps, owner, pass} = await setUpTwoFactorAuthOffice(t)
   const who = await owner()
   Object.assign(deps.keys, {field: randomBytes(32), index: randomBytes(32)})
   t.is((await pass(who, generateTotpCode(who.key, deps.clock.now(), 30))).status, 422)

@@ -1,17 +1,17 @@
 import test from 'ava'
 import {transact} from '#core'
-import {resetFactor} from '#services/accounts'
+import {resetSecondFactors} from '#services/accounts'
 import {tokensPath} from '#services/api/token.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {person} from '../../../support/people.ts'
-import {factorOffice, hasValidSession, withSessionFromResponse} from '../../../support/services/mfa.ts'
-import {setConfirmedEmail, withMail} from '../../../support/services/smtp.ts'
+import {hasValidSession, setUpTwoFactorAuthOffice, withSessionFromResponse} from '../../../support/services/mfa.ts'
+import {setConfirmedEmail, startTestMailServer} from '../../../support/services/smtp.ts'
 
 const reason = 'โทรศัพท์ตกน้ำ'
 
 test('the administrator resets a second factor, and the owner is notified by email and at the next sign-in', async (t) => {
-  const {deps, nobody, admin, asAdmin, owner, signIn} = await factorOffice(t)
-  const smtp = await withMail(t, deps)
+  const {deps, nobody, admin, asAdmin, owner, signIn} = await setUpTwoFactorAuthOffice(t)
+  const smtp = await startTestMailServer(t, deps)
   const who = await owner()
   await setConfirmedEmail(deps, who.accountId, 'owner@example.go.th')
   const path = `/accounts/${who.accountId}/factor-reset`
@@ -31,7 +31,7 @@ test('the administrator resets a second factor, and the owner is notified by ema
 })
 
 test('a second-factor reset for a privileged role must be confirmed by a second person within three days', async (t) => {
-  const {deps, nobody, admin, asAdmin, owner, signIn, pass, wait} = await factorOffice(t)
+  const {deps, nobody, admin, asAdmin, owner, signIn, pass, wait} = await setUpTwoFactorAuthOffice(t)
   const who = await owner(['auditor'])
   const as = async (...roles: ('governor' | 'hr-officer' | 'administrator')[]) =>
     nobody.as((await person(deps, {roles, name: 'ผู้ยืนยัน'})).cookie)
@@ -67,20 +67,20 @@ test('a second-factor reset for a privileged role must be confirmed by a second 
 })
 
 test('the command line resets an administrator’s second factor immediately, but a reset for a privileged role needs another person’s confirmation', async (t) => {
-  const {deps, owner, signIn, demand, addApp} = await factorOffice(t)
+  const {deps, owner, signIn, demand, addApp} = await setUpTwoFactorAuthOffice(t)
   const admin = await owner(['administrator'])
   const auditor = await owner(['auditor'])
   await person(deps, {roles: ['governor']})
   await demand(['administrator'])
   const caller = await consoleCaller(deps)
-  const reset = (id: string) => transact(deps, caller, (tx) => resetFactor(deps, tx, id, reason))
+  const reset = (id: string) => transact(deps, caller, (tx) => resetSecondFactors(deps, tx, id, reason))
   t.deepEqual([await reset(admin.accountId), await reset(auditor.accountId)], [{waits: false}, {waits: true}])
   t.true(await hasValidSession((await addApp(await signIn(admin))).client))
   t.true(await hasValidSession(auditor.client))
 })
 
 test('an API token or calendar feed cannot be created until a required second factor is set up, and a reset revokes the token', async (t) => {
-  const {deps, nobody, asAdmin, demand, addApp} = await factorOffice(t)
+  const {deps, nobody, asAdmin, demand, addApp} = await setUpTwoFactorAuthOffice(t)
   const who = await person(deps, {roles: ['agency-hr-clerk']})
   const client = nobody.as(who.cookie)
   const make = () =>

@@ -7,7 +7,7 @@ import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 import {generateTotpCode} from '../../../support/services/mfa.ts'
 import {advanceClockMinutes, setConfirmedEmail} from '../../../support/services/smtp.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
-import {createSignOnAccount, password, setUpSignOnOffice} from './office.ts'
+import {createSignOnAccount, setUpSignOnOffice, signOnTestPassword} from './office.ts'
 
 const proof = '/sign-on/proof'
 const nobodyFound = /ไม่พบบัญชีที่ใช้งานอยู่/
@@ -58,10 +58,10 @@ test('the first sign-on to the governor’s account by national ID also requires
   const his = browser()
   t.is((await his.signOn(pid, '/sign-on?to=/account')).at.pathname, proof)
   t.is((await his.go(proof, {accountName: 'somchai', password: 'ไม่ใช่รหัสผ่านนี้'})).status, 422)
-  t.regex((await his.go(proof, {accountName: 'admin', password})).text, /ไม่ใช่บัญชีของผู้ที่เพิ่งยืนยันตัวตน/)
-  t.is((await browser().go(proof, {accountName: 'somchai', password})).status, 409)
+  t.regex((await his.go(proof, {accountName: 'admin', password: signOnTestPassword})).text, /ไม่ใช่บัญชีของผู้ที่เพิ่งยืนยันตัวตน/)
+  t.is((await browser().go(proof, {accountName: 'somchai', password: signOnTestPassword})).status, 409)
   t.deepEqual([his.isIn(), await links()], [false, []])
-  t.is((await his.go(proof, {accountName: 'somchai', password})).at.pathname, '/account')
+  t.is((await his.go(proof, {accountName: 'somchai', password: signOnTestPassword})).at.pathname, '/account')
   t.is((await browser().signOn(pid)).at.pathname, '/')
 })
 
@@ -105,7 +105,11 @@ test('signing on through the provider still requires the second factor, the firs
   const again = browser()
   await first.signOn(pid, '/sign-on?to=/account')
   const arrived = [
-    [first, await first.go(proof, {accountName: 'somchai', password}), generateTotpCode(key, deps.clock.now(), 30)],
+    [
+      first,
+      await first.go(proof, {accountName: 'somchai', password: signOnTestPassword}),
+      generateTotpCode(key, deps.clock.now(), 30),
+    ],
     [again, await again.signOn(pid, '/sign-on?to=/account'), codes.split('\n')[0]],
   ] as const
   for (const [his, {at}, code] of arrived) {
@@ -125,13 +129,13 @@ test('single sign-on asks for the account’s password if another identity with 
   t.is((await browser().signOn('other')).at.pathname, proof)
   t.is((await here.go('/account/sign-on/removal', {})).at.pathname, '/sign-in', 'he has never given the password')
   await here.signOn(pid)
-  await here.go(proof, {accountName: 'somchai', password})
+  await here.go(proof, {accountName: 'somchai', password: signOnTestPassword})
   t.regex((await here.go('/account/sign-on/removal', {})).text, /ยกเลิกการเชื่อมบัญชีแล้ว.*ยังไม่ได้เชื่อม/s)
   t.is((await here.go('/account/sign-on/removal', {})).status, 409)
   t.is((await there.go('/account')).at.pathname, '/sign-in')
   t.is((await late.signOn(pid)).at.pathname, proof)
   advanceClockMinutes(deps, 16)
-  t.regex((await late.go(proof, {accountName: 'somchai', password})).text, /การยืนยันตัวตนครั้งนี้หมดอายุ/)
+  t.regex((await late.go(proof, {accountName: 'somchai', password: signOnTestPassword})).text, /การยืนยันตัวตนครั้งนี้หมดอายุ/)
   t.false(late.isIn())
 })
 
@@ -139,10 +143,10 @@ test('a password reset removes the linked identity, and a closed account cannot 
   const {deps, client, pid, browser, somchai, admin} = await setUpSignOnOffice(t)
   await browser().signOn(pid)
   const {token} = await transact(deps, admin.caller, (tx) => createPasswordLink(tx, somchai.accountId))
-  await browser().go(`/links/${token}`, {password, passwordAgain: password})
+  await browser().go(`/links/${token}`, {password: signOnTestPassword, passwordAgain: signOnTestPassword})
   const his = browser()
   t.is((await his.signOn(pid)).at.pathname, proof)
-  await his.go(proof, {accountName: 'somchai', password})
+  await his.go(proof, {accountName: 'somchai', password: signOnTestPassword})
   await client.as(admin.cookie).post(`/accounts/${somchai.accountId}/closure`, {reason: 'เกษียณ'})
   t.regex((await browser().signOn(pid)).text, nobodyFound)
 })
@@ -152,7 +156,8 @@ test('with password sign-in switched off, only administrators and external users
   await createSignOnAccount(deps, unitId, 'outsider', null, ['external-assessor'])
   const set = (value: string, version: string) =>
     client.as(admin.cookie).post('/settings/signOn.passwords', {value, version, reason: 'มติ'})
-  const status = async (accountName: string) => (await client.post('/sign-in', {accountName, password})).status
+  const status = async (accountName: string) =>
+    (await client.post('/sign-in', {accountName, password: signOnTestPassword})).status
   await set('off', '')
   t.deepEqual([await status('somchai'), await status('admin'), await status('outsider')], [409, 303, 303])
   deps.config.provider = null
@@ -201,9 +206,9 @@ test('a user whose provider sends no identifying claims can link the identity ma
   t.true((await his.go('/account')).text.includes(`href="${linking}"`))
   t.is((await his.signOn('him', linking)).at.pathname, proof)
   t.is((await his.go(proof, {accountName: 'somchai', password: 'ไม่ใช่รหัสผ่านนี้'})).status, 422)
-  t.is((await his.go(proof, {accountName: 'admin', password})).status, 422)
+  t.is((await his.go(proof, {accountName: 'admin', password: signOnTestPassword})).status, 422)
   t.deepEqual(await links(), [])
-  t.regex((await his.go(proof, {accountName: 'somchai', password})).text, /ท่านเชื่อมบัญชีด้วยตนเอง/)
+  t.regex((await his.go(proof, {accountName: 'somchai', password: signOnTestPassword})).text, /ท่านเชื่อมบัญชีด้วยตนเอง/)
   t.regex((await browser().signOn('him')).text, /ผู้ใช้ somchai/)
   t.is((await his.go(linking)).at.pathname, '/account', 'a link is ended before another is made')
 })

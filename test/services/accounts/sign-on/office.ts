@@ -6,11 +6,11 @@ import {serve, testDeps} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
-import {seededUnits} from '../../../support/personnel/units.ts'
-import {createCookieBrowser, withProvider} from '../../../support/services/provider.ts'
+import {seedTestUnits} from '../../../support/personnel/units.ts'
+import {createCookieBrowser, startTestIdentityProvider} from '../../../support/services/provider.ts'
 
-export const password = 'ข้าวเหนียวริมโขง 2570'
-const passwordHash = once(() => hashPassword(password))
+export const signOnTestPassword = 'ข้าวเหนียวริมโขง 2570'
+const passwordHash = once(() => hashPassword(signOnTestPassword))
 
 /**
  * Creates an account with a password. Unless `pid` is null, the account is linked to a new personnel file with that
@@ -37,8 +37,8 @@ export async function createSignOnAccount(
 export async function setUpSignOnOffice(t: ExecutionContext, roles: Role[] = []) {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
-  const provider = await withProvider(t, deps, client.url)
-  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const provider = await startTestIdentityProvider(t, deps, client.url)
+  const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const pid = fakeNationalId(1)
   provider.people[pid] = {pid}
   const somchai = await createSignOnAccount(deps, unitId, 'somchai', pid, roles)

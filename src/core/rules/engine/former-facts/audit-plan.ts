@@ -8,7 +8,7 @@ const notApproved = known('approvedOn', false)
 const assessmentExpiry = {than: 'riskAssessedOn', months: 'months'}
 const reportDeadline = {than: 'fiscalYearEndsOn', days: 'days'}
 
-export const formerAuditPlanFacts = {
+export const legacyAuditPlanRuleConditions = {
   'comptroller-general/annual-plan-carried-out': [
     {
       ...format,

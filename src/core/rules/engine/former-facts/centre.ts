@@ -20,7 +20,7 @@ const isWithinDays = {
   params: {at: 'notifiedAt'},
 }
 
-export const formerCentreFacts = {
+export const legacyComplaintCentreRuleConditions = {
   'consumer-protection/consumer-told-four-things': [
     {
       subject: 'consumer-dispute',

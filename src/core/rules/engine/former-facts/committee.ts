@@ -1,6 +1,6 @@
 // The conditions by which earlier releases judged the facts of committees and meetings.
 
-export const formerCommitteeFacts = {
+export const legacyCommitteeRuleConditions = {
   // In earlier releases, a committee had a single result, based on its oldest vacancy and its slowest appointment.
   'civil-service/vacancy-filled-in-30-days': [
     {

@@ -4,7 +4,7 @@ const deadline = {than: 'objectionReceivedOn', days: 'days'}
  * The former conditions of the rule on objections to an inquiry committee member. They checked only whether the member
  * had left, not when or why.
  */
-export const formerIntegrityFacts = {
+export const legacyIntegrityRuleConditions = {
   'civil-service/objection-decided': [
     {
       subject: 'disciplinary-case',

@@ -2,7 +2,7 @@
  * The former conditions of the probation rule. They counted evaluations, whereas each stage now has its own date and
  * result.
  */
-export const formerPersonnelFacts = {
+export const legacyPersonnelRuleConditions = {
   'civil-service/probation-evaluated': [
     {
       subject: 'official',

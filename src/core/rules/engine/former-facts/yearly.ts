@@ -19,7 +19,7 @@ const neverAssessed = {
   ],
 }
 
-export const formerYearlyFacts = {
+export const legacyYearlyRuleConditions = {
   'comptroller-general/external-assessment-every-five-years': [
     {
       subject: 'quality-programme',

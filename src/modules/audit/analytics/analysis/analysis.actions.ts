@@ -2,20 +2,20 @@ import {type Caller, type Deps, type Tx, transact, translator} from '#core'
 import {conflict, newId, orNotFound, pluckIds} from '#lib'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {lockEngagementForPapers} from '../../fieldwork/paper/working-paper.actions.ts'
+import {lockEngagementForWorkingPapers} from '../../fieldwork/paper/working-paper.actions.ts'
 import {requireTeamMember} from '../../fieldwork/team/team.ts'
-import {requireUnimpaired} from '../../fieldwork/team/unimpaired.ts'
+import {assertAuditorIndependent} from '../../fieldwork/team/unimpaired.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {whyUntestable} from '../ledger/ledger.ts'
+import {getLedgerUntestableReason} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type AnalysisQuery,
   isSample,
+  ledgerTestsPath,
   resultPath,
   type SampleKind,
   type TestKind,
   testLedgerJob,
-  testsPath,
 } from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
 import {ledgerTests, listAvailableLedgerTests} from './ledger-tests.ts'
@@ -43,11 +43,11 @@ const th = translator('th')
  * @throws Refusal not-found, forbidden; conflict if it is too early or too late to test
  */
 export async function lockTestableEngagement(tx: Tx, ledger: LedgerTable): Promise<EngagementTable> {
-  const engagement = await lockEngagementForPapers(tx, ledger.engagementId, 'work')
+  const engagement = await lockEngagementForWorkingPapers(tx, ledger.engagementId, 'work')
   tx.require('work', 'Ledger', ledger)
   await requireTeamMember(tx, engagement)
-  await requireUnimpaired(tx, engagement)
-  const why = whyUntestable(await ledgers.locked(tx, ledger.id, null))
+  await assertAuditorIndependent(tx, engagement)
+  const why = getLedgerUntestableReason(await ledgers.locked(tx, ledger.id, null))
   if (why) throw conflict(why)
   return engagement
 }
@@ -96,7 +96,7 @@ export async function queueAllLedgerTests(tx: Tx, ledger: LedgerTable): Promise<
 }
 
 /** The job that runs a batch of queued ledger tests. All results are stored in one transaction. */
-export const testLedger: JobRunner = async (deps, {payload, caller, progress, conclude, signal}) => {
+export const runQueuedLedgerTests: JobRunner = async (deps, {payload, caller, progress, conclude, signal}) => {
   const ledger = orNotFound(await ledgers.one(deps.db, caller.ability, String(payload.ledgerId)))
   const rows = await ledgerResultsByIds(deps.db, payload.ids as string[])
   const outcomes = await runLedgerAnalyses(deps.db, ledger, rows.map(parseAnalysisQuery), (share) => {
@@ -116,7 +116,7 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
     )
     const after = {analysisFound: lines.length > 0 ? lines : th('analysis.found.none')}
     ledgerResultRows.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
-    const result = {location: testsPath(ledger), said: {key: 'analysis.said.ended'}}
+    const result = {location: ledgerTestsPath(ledger), said: {key: 'analysis.said.ended'}}
     await conclude(tx, result)
     return result
   })

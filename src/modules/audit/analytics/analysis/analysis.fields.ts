@@ -3,14 +3,14 @@ import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {readBaht} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {samplingPlanFields, validateSamplingPlan} from '../sampling/plan.fields.ts'
 import {sampleKinds} from './analysis.ts'
 import {formatAnalysisName} from './result.ts'
 
-const day = field.omissible(field.date())
-const money = field.omissible(field.money({}))
-const whole = (min: number, max: number) => field.omissible(field.integer(min, max))
+const day = field.asRemovableField(field.date())
+const money = field.asRemovableField(field.money({}))
+const whole = (min: number, max: number) => field.asRemovableField(field.integer(min, max))
 
 /**
  * The fields for all ledger test parameters. A test's form shows only the parameters for which the test has a default.
@@ -36,8 +36,8 @@ export const validateTestParameters = ({
   least,
   limit,
 }: Partial<Input<typeof testParameterFields>>): Problem[] => [
-  ...(from && to && to < from ? [problemAt('to', 'setting.problem.endsBeforeBegin')] : []),
-  ...(least && limit && least > limit ? [problemAt('least', 'analysis.problem.leastAboveLimit')] : []),
+  ...(from && to && to < from ? [buildFieldError('to', 'setting.problem.endsBeforeBegin')] : []),
+  ...(least && limit && least > limit ? [buildFieldError('least', 'analysis.problem.leastAboveLimit')] : []),
 ]
 
 const kindOptions = (t: Translate) =>
@@ -80,8 +80,8 @@ export const validateLedgerSample = (
   count: number,
 ): Problem[] => [
   ...validateSamplingPlan(plan),
-  ...((plan.size ?? 0) > count ? [problemAt('size', 'paper.problem.sampleTooLarge', {count})] : []),
+  ...((plan.size ?? 0) > count ? [buildFieldError('size', 'paper.problem.sampleTooLarge', {count})] : []),
   ...(kind === 'strata' && !parseStratumBounds(bounds)
-    ? [problemAt('bounds', 'analysis.problem.bounds', {most: maxBounds})]
+    ? [buildFieldError('bounds', 'analysis.problem.bounds', {most: maxBounds})]
     : []),
 ]

@@ -18,7 +18,7 @@ import {maxLedgerRows} from '../ledger/ledger.ts'
 import {defaultSamplingPlan} from '../sampling/plan.fields.ts'
 import {queueAllLedgerTests, queueLedgerTests, sampleLedger} from './analysis.actions.ts'
 import {sampleFields, testParameterFields, validateLedgerSample, validateTestParameters} from './analysis.fields.ts'
-import {exportRankingJob, isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
+import {exportRankingJob, isSample, ledgerTestsPath, resultPath, samplesPath} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
 import {applyExplanationsToResults} from './explanation.ts'
 import {ledgerTests, listAvailableLedgerTests} from './ledger-tests.ts'
@@ -51,7 +51,7 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
   form('allTests', {
     postTo: `${ledgerRoute}/tests`,
     run: (tx, {ledger}) => queueAllLedgerTests(tx, ledger),
-    redirect: (_, {ledger}) => testsPath(ledger),
+    redirect: (_, {ledger}) => ledgerTestsPath(ledger),
     flash: null,
     created: true,
   })
@@ -71,8 +71,8 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
       title: formatAnalysisName(kind, t),
       lead: `${describeAnalysis(data.ledger, first, t)} ${t(`analysis.kind.${kind}.means`)}`,
       verb: t('analysis.tests.run'),
-      above: [...crumbsToLedger(data, t), {label: t('analysis.tests.title'), href: testsPath(data.ledger)}],
-      back: testsPath(data.ledger),
+      above: [...crumbsToLedger(data, t), {label: t('analysis.tests.title'), href: ledgerTestsPath(data.ledger)}],
+      back: ledgerTestsPath(data.ledger),
     }),
     check: validateTestParameters,
     run(tx, {ledger, kind, defaults}, input) {

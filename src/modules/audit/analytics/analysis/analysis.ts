@@ -7,7 +7,7 @@ import {type LedgerField, ledgerPath} from '../ledger/ledger.ts'
  * The ledger tests by group, in display order. The labels are the messages `analysis.group.<group>` and
  * `analysis.kind.<kind>`.
  */
-export const testGroups = {
+export const ledgerTestGroups = {
   procurement: ['aboveReference', 'aboveBudget', 'methodLimit', 'splitSubject', 'sellerShare'],
   doubles: ['doubles', 'nearDoubles', 'nearAmounts', 'sameReference', 'otherParty'],
   numbers: ['gaps', 'repeatedNumbers', 'reusedNumbers', 'outOfOrder'],
@@ -17,8 +17,8 @@ export const testGroups = {
   cells: ['emptyCells', 'unreadCells'],
 } as const
 
-export const testKinds = Object.values(testGroups).flat()
-export type TestKind = (typeof testKinds)[number]
+export const ledgerTestKinds = Object.values(ledgerTestGroups).flat()
+export type TestKind = (typeof ledgerTestKinds)[number]
 
 export const sampleKinds = ['random', 'strata', 'monetary'] as const
 export type SampleKind = (typeof sampleKinds)[number]
@@ -122,13 +122,13 @@ export type LedgerTestOutput = AnalysisSummary & {hits: Iterable<LedgerHit>}
 export type StoredHit = Pick<LedgerHit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
 
 type LedgerRef = {engagementId: string; id: string}
-export const testsPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/tests`
-export const rankingPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/ranking`
+export const ledgerTestsPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/tests`
+export const ledgerRowRankingPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/ranking`
 export const explanationPath = (ledger: LedgerRef, id: string): string => `${ledgerPath(ledger)}/explanations/${id}`
 export const samplesPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/samples`
 export const resultPath = (ledger: LedgerRef, id: string): string => `${ledgerPath(ledger)}/results/${id}`
 
-export const resultsToPaperPath = (ledger: LedgerRef): string => resultPath(ledger, 'paper')
+export const attachToWorkingPaperPath = (ledger: LedgerRef): string => resultPath(ledger, 'paper')
 
 export const testLedgerJob = 'audit.test-ledger'
 export const exportRankingJob = 'audit.export-ranking'

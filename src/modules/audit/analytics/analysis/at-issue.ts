@@ -6,7 +6,7 @@ import type {ResultKind, StoredHit} from './analysis.ts'
  * How each test measures the amount in question, labelled by `analysis.atIssue.<measure>`. For tests not listed, the
  * rows' full amounts are in question.
  */
-export const atIssueMeasures: Partial<
+export const questionedAmountBasisByTest: Partial<
   Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>
 > = {
   aboveReference: 'reference',
@@ -26,5 +26,7 @@ export const atIssueMeasures: Partial<
  * unexplained difference. For duplicate payments it is the total minus one payment, because one payment was really
  * owed.
  */
-export const amountAtIssue = (kind: ResultKind, {note, amount, count}: Omit<StoredHit, 'lines'>): number =>
-  atIssueMeasures[kind] === 'repeated' ? amount - amount / count : Math.abs(Number(note?.over ?? note?.difference ?? 0))
+export const calculateQuestionedAmount = (kind: ResultKind, {note, amount, count}: Omit<StoredHit, 'lines'>): number =>
+  questionedAmountBasisByTest[kind] === 'repeated'
+    ? amount - amount / count
+    : Math.abs(Number(note?.over ?? note?.difference ?? 0))

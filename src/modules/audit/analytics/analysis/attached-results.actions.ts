@@ -6,8 +6,8 @@ import {parseFields} from '#web'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {
   createWorkingPaper,
-  lockPaperForWriting,
-  updatePaperAsDraft,
+  lockWorkingPaperForEditing,
+  updateWorkingPaperAsDraft,
 } from '../../fieldwork/paper/working-paper.actions.ts'
 import {workingPaperFields} from '../../fieldwork/paper/working-paper.fields.ts'
 import {lastWorkingPaperReference, workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
@@ -24,7 +24,7 @@ import {findTickSheet} from '../sampling/tick-sheet.ts'
 import {lockTestableEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {lastExplanationRevision} from './explanation.store.ts'
-import {applyExplanationsToResults, applyHitExplanations} from './explanation.ts'
+import {applyAuditorExplanations, applyExplanationsToResults} from './explanation.ts'
 import {draftLedgerFindingTexts} from './finding-text.ts'
 import {describeLedgerReconciliation, type LedgerWithResult, numberedHits} from './hits.page.ts'
 import {
@@ -32,7 +32,7 @@ import {
   ledgerResultsByIds,
   listPapersWithResult,
   listResultFindings,
-  paperChoices,
+  listWorkingPaperOptions,
 } from './result.store.ts'
 import {
   describeAnalysis,
@@ -41,7 +41,7 @@ import {
   formatResultRemarks,
   hashOfResult,
   parseAnalysisQuery,
-  type ReviewedResult,
+  type ResultWithExplanations,
 } from './result.ts'
 import type {LedgerFindingTable, LedgerResultTable} from './tables.ts'
 
@@ -53,7 +53,7 @@ const t = translator('th')
  * @returns the working paper's id
  * @throws Refusal as `lockTestableEngagement` does; invalid at `results` or `paperId`
  */
-export async function attachResultsToPaper(
+export async function attachResultsToWorkingPaper(
   tx: Tx,
   ledger: LedgerTable,
   ids: readonly string[],
@@ -64,9 +64,14 @@ export async function attachResultsToPaper(
   const found = await applyExplanationsToResults(tx.db, ledger, own)
   const chosen = ids.flatMap((id) => found.filter((it) => it.id === id && it.hitCount !== null))
   if (chosen.length < ids.length) throw invalidField('results', 'form.choiceUnknown')
-  if (paperId !== null && !(await paperChoices(tx.db, engagement.id)).some(({id}) => id === paperId))
+  if (paperId !== null && !(await listWorkingPaperOptions(tx.db, engagement.id)).some(({id}) => id === paperId))
     throw invalidField('paperId', 'form.choiceUnknown')
-  const {paper} = await lockPaperForWriting(tx, engagement.id, paperId ?? (await newPaper(tx, ledger, chosen)), null)
+  const {paper} = await lockWorkingPaperForEditing(
+    tx,
+    engagement.id,
+    paperId ?? (await newPaper(tx, ledger, chosen)),
+    null,
+  )
   const attached = parseAttachedResults(paper)
   const revision = await lastExplanationRevision(tx.db, ledger.id)
   const added = chosen
@@ -82,7 +87,7 @@ export async function attachResultsToPaper(
   if (added.length === 0) throw invalidField('paperId', 'analysis.problem.inPaperAlready')
   const all = new Map([...attached, ...added].map((each) => [each.id, each]))
   const result = await updateCountsInText(tx, ledger, paper.result, attached, chosen)
-  const changes = await updatePaperAsDraft(tx, paper, {ledgerResults: JSON.stringify([...all.values()]), result})
+  const changes = await updateWorkingPaperAsDraft(tx, paper, {ledgerResults: JSON.stringify([...all.values()]), result})
   workingPapers.tell(tx, paper, 'result-added', {
     after: {...(result !== paper.result && changes.after), analysis: added.map(({title}) => title)},
   })
@@ -98,9 +103,9 @@ async function updateCountsInText(
   ledger: LedgerTable,
   text: string | null,
   attached: readonly AttachedResult[],
-  chosen: readonly ReviewedResult[],
+  chosen: readonly ResultWithExplanations[],
 ) {
-  const lineOf = (result: ReviewedResult) =>
+  const lineOf = (result: ResultWithExplanations) =>
     `${formatAnalysisName(result.kind, t)}: ${describeAnalysisOutcome(ledger, result, t)}`
   let present = text
   for (const result of chosen) {
@@ -108,7 +113,7 @@ async function updateCountsInText(
     const earlier = attached.find(({id}) => id === result.id)
     if (earlier && present)
       present = present.replace(
-        lineOf(await applyHitExplanations(tx.db, ledger, stored, earlier.revision ?? 0)),
+        lineOf(await applyAuditorExplanations(tx.db, ledger, stored, earlier.revision ?? 0)),
         lineOf(result),
       )
   }
@@ -154,21 +159,21 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
 
 /**
  * Detaches a result from a working paper. Earlier sign-offs still refer to the result.
- * @throws Refusal as `lockPaperForWriting` does; conflict if the result is not attached or has a sample test sheet
+ * @throws Refusal as `lockWorkingPaperForEditing` does; conflict if the result is not attached or has a sample test sheet
  */
-export async function detachResultFromPaper(
+export async function detachResultFromWorkingPaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
   resultId: string,
 ): Promise<void> {
-  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
+  const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
   const attached = parseAttachedResults(paper)
   const taken = attached.find(({id}) => id === resultId)
   if (!taken) throw conflict('analysis.problem.notInPaper')
   if (findTickSheet(paper, resultId)) throw conflict('sampling.problem.hasSheet')
   const left = attached.filter((each) => each !== taken)
-  await updatePaperAsDraft(tx, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
+  await updateWorkingPaperAsDraft(tx, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
   workingPapers.tell(tx, paper, 'result-removed', {before: {analysis: taken.title}})
 }
 
@@ -214,7 +219,7 @@ export async function draftFindingFromResults(
   const holding = await Array.fromAsync(resultIds, (id) => listPapersWithResult(tx.db, engagement.id, id))
   const cited = [...new Set(holding.flat().map(({id}) => id))]
   const loose = resultIds.filter((_, at) => holding[at]?.length === 0)
-  if (loose.length > 0) cited.push(await attachResultsToPaper(tx, ledger, loose, null))
+  if (loose.length > 0) cited.push(await attachResultsToWorkingPaper(tx, ledger, loose, null))
   const findingId = await draftFindingCitingPapers(tx, engagement, texts, cited)
   await insertLedgerFinding(tx.db, {findingId, resultId: resultIds[0]!, ...origin})
   return findingId

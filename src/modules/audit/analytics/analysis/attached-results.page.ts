@@ -7,15 +7,15 @@ import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {parseAttachedResults, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {findTickSheet} from '../sampling/tick-sheet.ts'
-import {isSample, resultPath, resultsToPaperPath} from './analysis.ts'
-import {applyHitExplanations} from './explanation.ts'
+import {attachToWorkingPaperPath, isSample, resultPath} from './analysis.ts'
+import {applyAuditorExplanations} from './explanation.ts'
 import {
   buildBreakdownTable,
   hitTable,
   type LedgerWithResult,
   type Locale,
+  listResultProvenance,
   numberedHits,
-  resultSourceFacts,
   takeFirstHits,
   toHitViewModel,
 } from './hits.page.ts'
@@ -48,8 +48,8 @@ async function attachedResults(
     const ledger = sources.find(({id}) => id === stored.ledgerId)
     if (!ledger) continue
     const {revision = 0} = parseAttachedResults(paper).find(({id}) => id === stored.id) ?? {}
-    const result = await applyHitExplanations(db, ledger, stored, revision)
-    const present = await applyHitExplanations(db, ledger, stored)
+    const result = await applyAuditorExplanations(db, ledger, stored, revision)
+    const present = await applyAuditorExplanations(db, ledger, stored)
     const isStale = hashOfResult(ledger, present) !== hashOfResult(ledger, result)
     const read = {ledger, result}
     const table = await hitTable(db, read, takeFirstHits(numberedHits(result), rowsOf(read), 10), locale)
@@ -65,10 +65,10 @@ async function attachedResults(
       stale: isStale
         ? {
             text: locale.t('hit.stale', {counts: formatHitCounts(present, locale.t)}),
-            action: resultsToPaperPath(ledger),
+            action: attachToWorkingPaperPath(ledger),
           }
         : null,
-      facts: resultSourceFacts(read, locale),
+      facts: listResultProvenance(read, locale),
       parts: buildBreakdownTable(result, locale.t),
       cut: isCut ? locale.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
       ...table,

@@ -1,5 +1,5 @@
 // Encodes a ledger's procurement columns (buying office, project, subject, method and status) as numbers.
-import {wordKey} from '#lib/tables'
+import {normaliseForMatching} from '#lib/tables'
 import {
   extractPurchaseSubject,
   isProjectNumber,
@@ -36,7 +36,7 @@ function cached(read: (text: string) => number) {
 
 export function createProcurementEncoders() {
   const offices = new Map<number, number>()
-  const office = cached((text) => offices.getOrInsert(hashText(wordKey(text)), offices.size))
+  const office = cached((text) => offices.getOrInsert(hashText(normaliseForMatching(text)), offices.size))
   const subject = cached((text) => {
     const topic = extractPurchaseSubject(text)
     return topic === '' ? Number.NaN : hashText(topic)

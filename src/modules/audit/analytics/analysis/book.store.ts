@@ -7,7 +7,7 @@ import {getNormalBalanceSide} from './balances.ts'
 import {
   ageingStartField,
   allocateNumericLedger,
-  amountField,
+  getLedgerAmountField,
   groupAdjacentLines,
   type LedgerShape,
   type NumericLedger,
@@ -31,7 +31,7 @@ const isEmpty = (field: string) => `(${field} is null and ${isRead(field)})`
 
 /** Returns the SQL select expression for each column. */
 const selections = (shape: LedgerShape): Record<NumericLedgerColumn, string> => ({
-  amount: `${amountField(shape)} as amount`,
+  amount: `${getLedgerAmountField(shape)} as amount`,
   day: 'day',
   dueOn: 'due_on as dueOn',
   since: `${ageingStartField(shape) === 'day' ? 'day' : 'due_on'} as since`,

@@ -84,7 +84,7 @@ export const transactionLedgerKinds = [...purchaseLedgerKinds, 'fuel', 'advances
  * Returns the field that tests and samples use as a row's amount. Vouchers use the debit only, so that money on both
  * sides is counted once.
  */
-export const amountField = ({kind, fields}: LedgerShape): 'amount' | 'debit' =>
+export const getLedgerAmountField = ({kind, fields}: LedgerShape): 'amount' | 'debit' =>
   kind === 'vouchers' && fields.includes('debit') ? 'debit' : 'amount'
 
 export const ageingStartField = ({kind, fields}: LedgerShape): 'day' | 'dueOn' =>
@@ -92,7 +92,7 @@ export const ageingStartField = ({kind, fields}: LedgerShape): 'day' | 'dueOn' =
 
 /** The fields from which a column is made. */
 export function listColumnSourceFields(column: NumericLedgerColumn, shape: LedgerShape): LedgerField[] {
-  if (column === 'amount') return [amountField(shape)]
+  if (column === 'amount') return [getLedgerAmountField(shape)]
   if (column === 'since') return [ageingStartField(shape)]
   if (column === 'series' || column === 'serial') return ['number']
   if (column === 'subject') return ['description']
@@ -169,7 +169,7 @@ export const groupAdjacentLinesByBuyer = (
 ) => groupAdjacentLines(lines, (a, b) => office[a] === office[b] && together(a, b), minLength)
 
 /** Builds a ledger test's output in which each group of row numbers is one flagged item. */
-export const lineGroupsToHits = (found: IteratorObject<Int32Array>): LedgerTestOutput => ({
+export const flagRowGroups = (found: IteratorObject<Int32Array>): LedgerTestOutput => ({
   hits: found.map((lines) => ({lines})),
 })
 

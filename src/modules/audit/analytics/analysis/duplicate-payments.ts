@@ -2,13 +2,13 @@
 // payments.
 import type {LedgerHit} from './analysis.ts'
 import {
+  flagRowGroups,
   groupAdjacentLines,
   groupAdjacentLinesByBuyer,
   haveDifferentValues,
   haveDuplicateValue,
   haveSameValue,
   type LedgerTest,
-  lineGroupsToHits,
   type NumericLedger,
   purchaseLedgerKinds,
   type RowSkipRule,
@@ -95,7 +95,7 @@ export const similarAmountsTest: LedgerTest = {
       lines,
       (a, b) => party[a] === party[b] && day[a] === day[b] && isNear(a, b),
     )
-    return lineGroupsToHits(
+    return flagRowGroups(
       near.filter((found) => haveDifferentValues(found, amount) && !areLinesOfOneDocument(book, found)),
     )
   },
@@ -123,7 +123,7 @@ export const sameReferenceTest: LedgerTest = {
     const {party, reference} = book
     const lines = await book.sorted([party, reference], hasPositiveAmount(book))
     const same = groupAdjacentLines(lines, (a, b) => party[a] === party[b] && reference[a] === reference[b])
-    return lineGroupsToHits(
+    return flagRowGroups(
       same.filter((found) => !areLinesOfOneDocument(book, found) && !areSeparateContracts(book, found)),
     )
   },
@@ -138,7 +138,7 @@ export const differentPayeeTest: LedgerTest = {
     const {party, reference, amount} = book
     const lines = await book.sorted([reference, amount], hasPositiveAmount(book))
     const same = groupAdjacentLines(lines, (a, b) => reference[a] === reference[b] && amount[a] === amount[b])
-    return lineGroupsToHits(
+    return flagRowGroups(
       same.filter((found) => haveDifferentValues(found, party) && !areSeparateContracts(book, found)),
     )
   },

@@ -5,7 +5,7 @@ import {lockTestableEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {describeExplainedHits, type ExplainedHit, hitId} from './explanation.page.ts'
 import {hitExplanations, lastExplanationRevision, listExplanationBatch} from './explanation.store.ts'
-import {applyExplanationsToResults, unexplainedHitLines} from './explanation.ts'
+import {applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
 import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
 
 async function recordExplanationEvent(
@@ -34,7 +34,7 @@ export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly str
   const wanted = new Set(ids)
   const hits = (await applyExplanationsToResults(tx.db, ledger, await ledgerResultsByIds(tx.db, named))).flatMap(
     (result) =>
-      unexplainedHitLines(result)
+      iterateUnexplainedRowGroups(result)
         .filter((lines) => wanted.has(hitId(result, {lines})))
         .map((lines) => ({kind: result.kind, hitLines: JSON.stringify(lines)}))
         .toArray(),

@@ -48,7 +48,7 @@ export async function describeLedgerHits(db: Reader, ledger: LedgerTable, hits: 
  * most significant items in full, but the others can be explained from the ranking page. Listing those explanations
  * lets users revoke them.
  */
-export async function listUnstoredHitExplanations(db: Reader, {ledger, result}: LedgerWithResult, locale: Locale) {
+export async function listExplanationsOfOmittedItems(db: Reader, {ledger, result}: LedgerWithResult, locale: Locale) {
   const beyond = new Set(result.review?.explained.values())
   for (const {explanation} of numberedHits(result)) if (explanation) beyond.delete(explanation)
   const described = await describeExplainedHits(db, ledger, [...beyond], locale)

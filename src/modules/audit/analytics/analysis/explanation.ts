@@ -4,8 +4,8 @@ import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {listHitExplanations} from './explanation.store.ts'
-import {type ListedResult, ledgerResultsByIds} from './result.store.ts'
-import {hitKey, linesOfHits, type ReviewedResult} from './result.ts'
+import {type LedgerResultOverview, ledgerResultsByIds} from './result.store.ts'
+import {hitKey, linesOfHits, type ResultWithExplanations} from './result.ts'
 import {loadRowAmounts} from './row-amounts.ts'
 import type {HitExplanationTable} from './tables.ts'
 
@@ -30,12 +30,12 @@ function buildExplanationLayers(all: readonly HitExplanationTable[], rows: numbe
  * treated as explained only if one explanation covers all its rows. Rerunning a test with other parameters can add rows
  * to a group, and no one has reviewed those rows.
  */
-export async function applyHitExplanations<Result extends ListedResult>(
+export async function applyAuditorExplanations<Result extends LedgerResultOverview>(
   db: Reader,
   ledger: LedgerTable,
   result: Result,
   revision?: number,
-): Promise<ReviewedResult<Result>> {
+): Promise<ResultWithExplanations<Result>> {
   const all = result.hitCount ? await listHitExplanations(db, ledger.id, result.kind, revision) : []
   const [stored] = await ledgerResultsByIds(db, all.length > 0 ? [result.id] : [])
   const hits = stored && linesOfHits(stored)
@@ -69,14 +69,14 @@ export async function applyHitExplanations<Result extends ListedResult>(
 }
 
 /** Adds explanations to several results sequentially, so that only one result's lines are in memory at a time. */
-export const applyExplanationsToResults = <Result extends ListedResult>(
+export const applyExplanationsToResults = <Result extends LedgerResultOverview>(
   db: Reader,
   ledger: LedgerTable,
   results: readonly Result[],
-) => Array.fromAsync(results, (result) => applyHitExplanations(db, ledger, result))
+) => Array.fromAsync(results, (result) => applyAuditorExplanations(db, ledger, result))
 
 /** Yields the ledger row numbers of each flagged item that no auditor has explained. */
-export function unexplainedHitLines(result: ReviewedResult): IteratorObject<number[]> {
+export function iterateUnexplainedRowGroups(result: ResultWithExplanations): IteratorObject<number[]> {
   const hits: IteratorObject<number[]> = linesOfHits(result) ?? [].values()
   const {review} = result
   return review ? hits.filter((lines) => !review.explained.has(hitKey({lines}))) : hits

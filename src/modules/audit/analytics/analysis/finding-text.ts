@@ -4,8 +4,8 @@ import {type Reader, translator} from '#core'
 import {truncateAndMaskIds} from '#lib/tables'
 import {formatBahtWithSatang, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
-import {isSample, type ResultKind, testGroups} from './analysis.ts'
-import {amountAtIssue, atIssueMeasures} from './at-issue.ts'
+import {isSample, ledgerTestGroups, type ResultKind} from './analysis.ts'
+import {calculateQuestionedAmount, questionedAmountBasisByTest} from './at-issue.ts'
 import {
   type LedgerWithResult,
   listHitColumns,
@@ -22,7 +22,7 @@ import {
   formatHitNote,
   parseAnalysisQuery,
   parseResultSummary,
-  type ReviewedResult,
+  type ResultWithExplanations,
   withoutTotalAmount,
 } from './result.ts'
 
@@ -50,7 +50,7 @@ export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly Result
   const others = columns.filter((it) => it.field !== key.field && !money.includes(it))
   // Procurement tests show only the basic fields, because the test's description already covers the many other fields
   // that they read.
-  const isPurchase = kinds.some((kind) => ['splitting', ...testGroups.procurement].includes(kind))
+  const isPurchase = kinds.some((kind) => ['splitting', ...ledgerTestGroups.procurement].includes(kind))
   const texts = isPurchase
     ? others.filter(({field}) => ['day', 'party', 'office', 'description'].includes(field))
     : others
@@ -69,13 +69,13 @@ export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly Result
 }
 
 const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
-  hits.reduce((sum, hit) => sum + amountAtIssue(kind, hit), 0)
+  hits.reduce((sum, hit) => sum + calculateQuestionedAmount(kind, hit), 0)
 
 /**
  * Returns the total questionable amount of the unexplained flagged items, for a result that was too large to store
  * every item in full. Returns null if the total cannot be determined.
  */
-function openAtIssue(result: ReviewedResult): number | null {
+function openAtIssue(result: ResultWithExplanations): number | null {
   const {atIssue} = parseResultSummary(result)
   const explained = numberedHits(result).filter(({explanation}) => explanation)
   const isKnown = atIssue !== undefined && explained.length === (result.review?.explained.size ?? 0)
@@ -94,7 +94,7 @@ export async function draftLedgerFindingTexts(
 ) {
   const {ledger, result} = read
   const {kind, review} = result
-  const what = atIssueMeasures[kind] && t(`analysis.atIssue.${atIssueMeasures[kind]}`)
+  const what = questionedAmountBasisByTest[kind] && t(`analysis.atIssue.${questionedAmountBasisByTest[kind]}`)
   const count = isAll ? ((review?.open ?? result).hitCount ?? 0) : 1
   const total = count === hits.length ? sumAtIssue(kind, hits) : openAtIssue(result)
   const {head, listed, sumRow} = await buildHitTable(db, read, hits)
@@ -140,7 +140,8 @@ async function buildHitTable(
   const head = [t('analysis.hit.number'), ...(prices ? [columns.head[0]!, ...prices] : columns.head)]
   const sumRow = (label: string) => head.map((_, at) => (at === (ceiling ? 1 : 2) ? label : ''))
   const sorted = hits.toSorted(
-    (a, b) => (a.grade ?? 0) - (b.grade ?? 0) || amountAtIssue(kind, b) - amountAtIssue(kind, a),
+    (a, b) =>
+      (a.grade ?? 0) - (b.grade ?? 0) || calculateQuestionedAmount(kind, b) - calculateQuestionedAmount(kind, a),
   )
   const first = takeFirstHits(sorted, maxRows, ceiling ? 1 : maxRowsPerHit)
   const byLine = await loadLedgerRowsByLine(
@@ -153,19 +154,26 @@ async function buildHitTable(
     const rows = lines.map((line, at) => [at === 0 ? number : '', ...columns.cellsOf(byLine.get(line)!)])
     const price = Number(note?.price ?? hit.amount)
     if (ceiling)
-      return [[...rows[0]!.slice(0, 2), ...[price - amountAtIssue(kind, hit), price].map(formatBahtWithSatang)]]
+      return [
+        [...rows[0]!.slice(0, 2), ...[price - calculateQuestionedAmount(kind, hit), price].map(formatBahtWithSatang)],
+      ]
     if (count > lines.length) rows.push(sumRow(t('analysis.hit.more', {rows: count - lines.length})))
     const label = note?.price ? t('ledger.column.projectPrice') : t('analysis.finding.sum', {rows: count})
     if (amount !== null && (count > 1 || price !== hit.amount))
       rows.push(sumRow(`${label} ${formatBahtWithSatang(price)}`))
-    if (note && (note.likeness || !atIssueMeasures[kind])) rows.at(-1)![2] += ` (${formatHitNote(kind, hit, t)})`
+    if (note && (note.likeness || !questionedAmountBasisByTest[kind]))
+      rows.at(-1)![2] += ` (${formatHitNote(kind, hit, t)})`
     return rows
   }
   let length = 0
   const listed = first.flatMap((hit, place) => {
     const rows = rowsOf(hit, String(place + 1))
     for (const row of rows)
-      row.push(row === rows.at(-1) && atIssueMeasures[kind] ? formatBahtWithSatang(amountAtIssue(kind, hit)) : '')
+      row.push(
+        row === rows.at(-1) && questionedAmountBasisByTest[kind]
+          ? formatBahtWithSatang(calculateQuestionedAmount(kind, hit))
+          : '',
+      )
     length += toTabSeparatedText(rows).length
     return place === 0 || length <= maxLength ? {...hit, rows} : []
   })

@@ -10,7 +10,7 @@ import {isLedgerReconciled, type LedgerField, ledgerPath} from '../ledger/ledger
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {type BreakdownRow, isSample, type ResultKind, type StoredHit} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
-import {amountField} from './book.ts'
+import {getLedgerAmountField} from './book.ts'
 import {ageingBandLimits} from './days.ts'
 import {benfordExpectedShare, calculateDigitShares} from './first-digits.ts'
 import {listTestDisplayFields} from './ledger-tests.ts'
@@ -20,11 +20,11 @@ import {
   parseAnalysisQuery,
   parseResultSummary,
   parseStoredHits,
-  type ReviewedResult,
+  type ResultWithExplanations,
 } from './result.ts'
 import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
-export type LedgerWithResult = {ledger: LedgerTable; result: ReviewedResult}
+export type LedgerWithResult = {ledger: LedgerTable; result: ResultWithExplanations}
 export type Locale = {lang: Lang; t: Translate}
 export type NumberedHit = StoredHit & {number: number; explanation?: HitExplanationTable | undefined}
 
@@ -32,7 +32,7 @@ export type NumberedHit = StoredHit & {number: number; explanation?: HitExplanat
  * Numbers the items that a ledger test flagged, and attaches the auditors' explanations. Explained items keep their
  * numbers but are listed last.
  */
-export const numberedHits = (result: ReviewedResult): NumberedHit[] =>
+export const numberedHits = (result: ResultWithExplanations): NumberedHit[] =>
   parseStoredHits(result)
     .map((hit, at) => ({...hit, number: at + 1, explanation: result.review?.explained.get(hitKey(hit))}))
     .sort((a, b) => Number(!b.explanation) - Number(!a.explanation))
@@ -71,7 +71,7 @@ function fieldsShown(ledger: LedgerTable, kinds: readonly ResultKind[]): readonl
     'number',
     'day',
     ...(named ? ['party' as const] : (['account', 'description'] as const)),
-    ...(amountField(shape) === 'debit' ? (['debit', 'credit'] as const) : (['amount'] as const)),
+    ...(getLedgerAmountField(shape) === 'debit' ? (['debit', 'credit'] as const) : (['amount'] as const)),
     ...tested,
   ]
 }
@@ -189,7 +189,7 @@ function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t
 }
 
 /** Lists a result's provenance: the ledger, its file, reconciliation and hashes, and who ran the test. */
-export function resultSourceFacts({ledger, result}: LedgerWithResult, {lang, t}: Locale) {
+export function listResultProvenance({ledger, result}: LedgerWithResult, {lang, t}: Locale) {
   const sourceFact = (name: string, value: string | null, href: string | null = null) =>
     fact(t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`), value ?? t('layout.none'), {
       href,

@@ -1,15 +1,21 @@
 // Exports all the items that a ledger test flagged as a workbook.
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import type {Sheet, SheetLoader} from '#services/lists'
 import {formatInstant} from '#thai'
 import {type LedgerDisplayColumn, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {LedgerRowTable} from '../ledger/tables.ts'
 import {isSample, type LedgerHit} from './analysis.ts'
-import {applyHitExplanations} from './explanation.ts'
-import {type LedgerWithResult, type Locale, loadLedgerRowsByLine, numberedHits, resultSourceFacts} from './hits.page.ts'
+import {applyAuditorExplanations} from './explanation.ts'
+import {
+  type LedgerWithResult,
+  type Locale,
+  listResultProvenance,
+  loadLedgerRowsByLine,
+  numberedHits,
+} from './hits.page.ts'
 import {areAllHitsStored, loadColumnsForAnalyses, runAnalysisQuery, summariseHits} from './outcome.ts'
 import {ledgerResultsByIds} from './result.store.ts'
 import {
@@ -27,7 +33,11 @@ export const loadHitsSheet: SheetLoader = async ({db}, {ability}, {query, lang})
   const [result] = await ledgerResultsByIds(db, [query.resultId ?? ''])
   const ledger = result && (await ledgers.one(db, ability, result.ledgerId))
   if (!result || !ledger) throw notFound()
-  return hitsSheet(db, {ledger, result: await applyHitExplanations(db, ledger, result)}, {lang, t: translator(lang)})
+  return hitsSheet(
+    db,
+    {ledger, result: await applyAuditorExplanations(db, ledger, result)},
+    {lang, t: translator(lang)},
+  )
 }
 
 export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): Sheet {
@@ -38,7 +48,7 @@ export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): S
     describeAnalysis(ledger, parseAnalysisQuery(result), t),
     describeResultCoverage(ledger, result, t).text,
     ...(result.review ? [formatHitCounts(result, t)] : []),
-    ...resultSourceFacts(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
+    ...listResultProvenance(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
   ]
   const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
   const explained = result.review?.explained
@@ -103,7 +113,7 @@ export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): S
   }
 }
 
-export function toLedgerSheetCell({field, of}: LedgerDisplayColumn, row: LedgerRowTable): WrittenCell {
+export function toLedgerSheetCell({field, of}: LedgerDisplayColumn, row: LedgerRowTable): ExportCellValue {
   const value = field === 'place' ? null : row[field]
   if (typeof value === 'number') return value / 100
   return value !== null && (field === 'day' || field === 'dueOn') ? {date: value} : of(row)

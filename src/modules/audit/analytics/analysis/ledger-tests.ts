@@ -1,7 +1,7 @@
 // The registry of ledger tests, and which of them apply to a given ledger.
 import type {LedgerField} from '../ledger/ledger.ts'
 import {nonPositiveAmountTest, oneTimePayeeTest, roundSumsTest, underLimitTest, unusualAmountTest} from './amounts.ts'
-import {type TestKind, testGroups, testKinds} from './analysis.ts'
+import {ledgerTestGroups, ledgerTestKinds, type TestKind} from './analysis.ts'
 import {abnormalBalancesTest, balanceFootingTest, unbalancedVouchersTest} from './balances.ts'
 import {type LedgerShape, type LedgerTest, listColumnSourceFields} from './book.ts'
 import {emptyCellsTest, unreadableCellsTest} from './cells.ts'
@@ -74,13 +74,13 @@ const fieldsOfTest = (kind: TestKind, shape: LedgerShape): LedgerField[] => [
  */
 export const listTestDisplayFields = (kind: TestKind, shape: LedgerShape): LedgerField[] => [
   ...fieldsOfTest(kind, shape),
-  ...(testGroups.procurement.some((each) => each === kind) ? (['description'] as const) : []),
+  ...(ledgerTestGroups.procurement.some((each) => each === kind) ? (['description'] as const) : []),
   ...(ledgerTests[kind].consults?.includes('office') ? (['office'] as const) : []),
 ]
 
 /** The tests for this kind of ledger, each with the fields that it needs and the file lacks. */
 export const listTestsWithMissingFields = (shape: LedgerShape): {kind: TestKind; lacks: LedgerField[]}[] =>
-  testKinds
+  ledgerTestKinds
     .filter((kind) => ledgerTests[kind].kinds.includes(shape.kind))
     .map((kind) => ({kind, lacks: fieldsOfTest(kind, shape).filter((field) => !shape.fields.includes(field))}))
 

@@ -3,12 +3,12 @@ import type {LedgerHit} from './analysis.ts'
 import {
   buildSkippedRowsRemark,
   createRareKeyPredicate,
+  flagRowGroups,
   groupAdjacentLinesByBuyer,
   haveDifferentValues,
   haveDuplicateValue,
   haveSameValue,
   type LedgerTest,
-  lineGroupsToHits,
   type NumericLedger,
   transactionLedgerKinds,
 } from './book.ts'
@@ -72,7 +72,7 @@ export const repeatedNumbersTest: LedgerTest = {
       haveSameValue(lines, party) && haveSameValue(lines, day) && !haveDuplicateValue(lines, (line) => amount[line]!)
     const documents = (await groupRepeatedNumbers(book)).reduce((count, lines) => count + Number(areItems(lines)), 0)
     return {
-      ...lineGroupsToHits((await groupRepeatedNumbers(book)).filter((lines) => !areItems(lines))),
+      ...flagRowGroups((await groupRepeatedNumbers(book)).filter((lines) => !areItems(lines))),
       said: buildSkippedRowsRemark('itemised', documents),
     }
   },
@@ -87,7 +87,7 @@ export const reusedNumbersTest: LedgerTest = {
   reads: ['number', 'day'],
   consults: ['office'],
   find: async (book) =>
-    lineGroupsToHits((await groupRepeatedNumbers(book)).filter((lines) => haveDifferentValues(lines, book.day))),
+    flagRowGroups((await groupRepeatedNumbers(book)).filter((lines) => haveDifferentValues(lines, book.day))),
 }
 
 export const outOfOrderTest: LedgerTest = {

@@ -10,15 +10,15 @@ import {
   type AnalysisSummary,
   isSample,
   type LedgerTestOutput,
+  ledgerTestGroups,
   type ResultKind,
   type StoredHit,
-  testGroups,
 } from './analysis.ts'
-import {amountAtIssue, atIssueMeasures} from './at-issue.ts'
+import {calculateQuestionedAmount, questionedAmountBasisByTest} from './at-issue.ts'
 import {getLedgerShape, loadNumericLedger} from './book.store.ts'
 import {
   absoluteRowAmount,
-  amountField,
+  getLedgerAmountField,
   type NumericLedger,
   type NumericLedgerColumn,
   releaseNumericLedger,
@@ -50,7 +50,7 @@ export function loadColumnsForAnalyses(
   onProgress?: (share: number) => void,
 ) {
   const shape = getLedgerShape(ledger)
-  const amount: NumericLedgerColumn[] = shape.fields.includes(amountField(shape)) ? ['amount'] : []
+  const amount: NumericLedgerColumn[] = shape.fields.includes(getLedgerAmountField(shape)) ? ['amount'] : []
   const isEarlier = queries.some((query) => query.isEarlier)
   const tests = queries.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind]))
   const reads = tests.flatMap(({reads, consults = []}) => (isEarlier ? reads : [...reads, ...consults]))
@@ -81,7 +81,9 @@ export async function runLedgerAnalyses(
   const outcomes: AnalysisOutcome[] = []
   let done = 0
   // Procurement tests load their columns separately, because loading all columns together takes a third more memory.
-  for (const group of Map.groupBy(queries, ({kind}) => testGroups.procurement.some((it) => it === kind)).values()) {
+  for (const group of Map.groupBy(queries, ({kind}) =>
+    ledgerTestGroups.procurement.some((it) => it === kind),
+  ).values()) {
     const book = await loadColumnsForAnalyses(db, ledger, group, (share) =>
       onProgress((done + share * loadingTimeShare * group.length) / queries.length),
     )
@@ -128,8 +130,9 @@ export async function summariseHits(
       all.rowCount += 1
       all.amount += size
     }
-    if (atIssueMeasures[kind])
-      summary.atIssue = (summary.atIssue ?? 0) + amountAtIssue(kind, {amount, count: lines.length, ...(note && {note})})
+    if (questionedAmountBasisByTest[kind])
+      summary.atIssue =
+        (summary.atIssue ?? 0) + calculateQuestionedAmount(kind, {amount, count: lines.length, ...(note && {note})})
     if (!cutOff || byWeight({grade, amount}, cutOff) <= 0) {
       const first = Iterator.from(lines).take(maxStoredPerHit).toArray()
       topHits.push({lines: first, count: lines.length, amount, ...(note && {note}), ...(grade > 0 && {grade})})

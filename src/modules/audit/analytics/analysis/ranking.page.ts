@@ -6,12 +6,12 @@ import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import {describeLedgerWithdrawal} from '../ledger/ledger.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {explanationPath, rankingPath, resultPath, testsPath} from './analysis.ts'
+import {explanationPath, ledgerRowRankingPath, ledgerTestsPath, resultPath} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
 import {buildHitRowCells, buildHitTableHead, type Locale, listHitColumns, loadLedgerRowsByLine} from './hits.page.ts'
 import {listAvailableLedgerTests} from './ledger-tests.ts'
 import {maxStoredRows} from './outcome.ts'
-import {isRankedTest, type LedgerRowRanking, rankLedgerRows} from './ranking.ts'
+import {isTestUsedInRowRanking, type LedgerRowRanking, rankLedgerRows} from './ranking.ts'
 import type {LedgerContext} from './read-ledger.ts'
 import {findingsOfLedger} from './result.store.ts'
 import {describeResultCoverage, formatAnalysisName, formatHitNote, linesOfHits} from './result.ts'
@@ -28,7 +28,7 @@ export function describeRankingBasis(ledger: LedgerTable, {results}: LedgerRowRa
   const counts = {
     tests: results.length - earlier.length,
     notRun: listAvailableLedgerTests(getLedgerShape(ledger)).filter(
-      (kind) => isRankedTest({kind}) && !results.some((it) => it.kind === kind),
+      (kind) => isTestUsedInRowRanking({kind}) && !results.some((it) => it.kind === kind),
     ).length,
     partial: results.filter((result) => describeResultCoverage(ledger, result, t).tested !== ledger.rowCount).length,
     explained: results.reduce((sum, {review}) => sum + (review?.explained.size ?? 0), 0),
@@ -42,7 +42,7 @@ export function describeRankingBasis(ledger: LedgerTable, {results}: LedgerRowRa
 export async function rankingPage(db: Reader, read: LedgerContext, query: Record<string, string>, locale: Locale) {
   const {engagement, ledger, writes} = read
   const {t} = locale
-  const path = rankingPath(ledger)
+  const path = ledgerRowRankingPath(ledger)
   const ranking = await rankLedgerRows(db, ledger)
   const total = ranking.lines.length
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < total ? Number(query.after) : 0
@@ -95,7 +95,7 @@ export async function rankingPage(db: Reader, read: LedgerContext, query: Record
     ),
     empty: {
       why: t(isTested ? 'hit.ranking.none' : 'hit.ranking.notRun'),
-      action: {label: t('hit.ranking.toTests'), href: testsPath(ledger)},
+      action: {label: t('hit.ranking.toTests'), href: ledgerTestsPath(ledger)},
     },
   }
 }

@@ -1,21 +1,21 @@
 // Ranks the rows of a ledger by how many tests they fail in the latest run of each. Explained hits do not count.
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {applyExplanationsToResults, unexplainedHitLines} from './explanation.ts'
+import {applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
 import {type NumberedHit, numberedHits} from './hits.page.ts'
 import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
-import {latestTestResults, type ReviewedResult} from './result.ts'
+import {latestTestResults, type ResultWithExplanations} from './result.ts'
 import {loadRowAmounts} from './row-amounts.ts'
 
 /**
  * Returns whether a test is used when ledger rows are ranked by how many tests they fail. The test for gaps in document
  * numbers is not, because the rows that it flags are only the neighbours of a missing number.
  */
-export const isRankedTest = ({kind}: {kind: string}): boolean => kind !== 'gaps'
+export const isTestUsedInRowRanking = ({kind}: {kind: string}): boolean => kind !== 'gaps'
 
-export async function loadRankedResults(db: Reader, ledger: LedgerTable): Promise<ReviewedResult[]> {
+export async function loadResultsForRowRanking(db: Reader, ledger: LedgerTable): Promise<ResultWithExplanations[]> {
   const ids = latestTestResults(await listLedgerResults(db, ledger.id))
-    .filter(isRankedTest)
+    .filter(isTestUsedInRowRanking)
     .map(({id}) => id)
   return applyExplanationsToResults(db, ledger, latestTestResults(await ledgerResultsByIds(db, ids)))
 }
@@ -27,7 +27,7 @@ export type LedgerRowRanking = Awaited<ReturnType<typeof rankLedgerRows>>
  * `counts[n]` is the number of rows that fail n tests.
  */
 export async function rankLedgerRows(db: Reader, ledger: LedgerTable) {
-  const results = await loadRankedResults(db, ledger)
+  const results = await loadResultsForRowRanking(db, ledger)
   const scores = new Uint8Array((ledger.rowCount ?? 0) + 1)
   const tests: ReturnType<typeof addResultScores>[] = []
   for (const result of results.filter(({hitCount}) => hitCount)) {
@@ -49,10 +49,10 @@ export async function rankLedgerRows(db: Reader, ledger: LedgerTable) {
  * Adds one point to each ledger row that this test flagged and no auditor explained. Returns two lookups by row number:
  * `fails` says whether the row was flagged, and `hitOf` returns its flagged item if that item is stored in full.
  */
-function addResultScores(result: ReviewedResult, scores: Uint8Array) {
+function addResultScores(result: ResultWithExplanations, scores: Uint8Array) {
   const bits = new Uint8Array((scores.length >> 3) + 1)
   const fails = (line: number) => (bits[line >> 3]! & (1 << (line & 7))) !== 0
-  for (const lines of unexplainedHitLines(result))
+  for (const lines of iterateUnexplainedRowGroups(result))
     for (const line of lines) {
       if (!fails(line)) scores[line]! += 1
       bits[line >> 3]! |= 1 << (line & 7)

@@ -3,12 +3,12 @@ import {can, type Deps, type Translate} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {engagementPath, engagementsPath} from '../../fieldwork/engagement/engagement.ts'
-import {loadEngagementForPapers} from '../../fieldwork/paper/read-paper.ts'
-import {papersReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
+import {loadEngagementForWorkingPapers} from '../../fieldwork/paper/read-paper.ts'
+import {getWorkingPaperReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
 import {isBarredByImpairment} from '../../fieldwork/team/unimpaired.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {ledgerPath, ledgersPath, whyUntestable} from '../ledger/ledger.ts'
-import {applyHitExplanations} from './explanation.ts'
+import {getLedgerUntestableReason, ledgerPath, ledgersPath} from '../ledger/ledger.ts'
+import {applyAuditorExplanations} from './explanation.ts'
 import {ledgerResultsByIds} from './result.store.ts'
 
 export const ledgerRoute = `${engagementsPath}/:id/ledgers/:ledgerId`
@@ -22,15 +22,15 @@ export type LedgerContext = Awaited<ReturnType<typeof loadLedgerContext>>
  */
 export async function loadLedgerContext(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
-  const {engagement, writes} = await loadEngagementForPapers(ctx, deps)
+  const {engagement, writes} = await loadEngagementForWorkingPapers(ctx, deps)
   const id = String(ctx.params.ledgerId)
   const ledger = idPattern.test(id) ? await ledgers.one(deps.db, ability, id) : undefined
   if (ledger?.engagementId !== engagement.id) throw notFound()
   const whyNot = async (): Promise<Message | null> => {
-    if (!writes) return papersReadOnlyReason(engagement) ?? {key: 'team.problem.notMember'}
+    if (!writes) return getWorkingPaperReadOnlyReason(engagement) ?? {key: 'team.problem.notMember'}
     if (await isBarredByImpairment(deps.db, engagement, actor.officialId, deps.clock.today()))
       return {key: 'team.problem.impaired'}
-    const key = whyUntestable(ledger)
+    const key = getLedgerUntestableReason(ledger)
     return key === null ? null : {key}
   }
   const works = can(ability, 'work', 'Ledger', ledger)
@@ -70,7 +70,7 @@ export async function loadRequestedResult(ctx: Ctx, deps: Deps, {ledger}: Ledger
   const id = String(ctx.params.resultId)
   const [result] = await ledgerResultsByIds(deps.db, idPattern.test(id) ? [id] : [])
   if (result?.ledgerId !== ledger.id) throw notFound()
-  return applyHitExplanations(deps.db, ledger, result)
+  return applyAuditorExplanations(deps.db, ledger, result)
 }
 
 export const crumbsToLedger = ({engagement, ledger}: LedgerContext, t: Translate) => [

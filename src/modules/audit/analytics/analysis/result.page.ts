@@ -8,21 +8,28 @@ import {buildPager, pageHead, withQuery} from '#web'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
-import {explanationPath, isSample, resultPath, resultsToPaperPath, samplesPath, testsPath} from './analysis.ts'
+import {
+  attachToWorkingPaperPath,
+  explanationPath,
+  isSample,
+  ledgerTestsPath,
+  resultPath,
+  samplesPath,
+} from './analysis.ts'
 import {benfordExpectedShare, calculateDigitShares, lowestDigitPair} from './first-digits.ts'
 import {
   buildBreakdownTable,
   type HitTable,
   type Locale,
+  listResultProvenance,
   type NumberedHit,
   numberedHits,
-  resultSourceFacts,
   takeFirstHits,
   toHitViewModel,
 } from './hits.page.ts'
 import {areAllHitsStored} from './outcome.ts'
 import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
-import type {findingsOfLedger, ListedResult, listPapersWithResult} from './result.store.ts'
+import type {findingsOfLedger, LedgerResultOverview, listPapersWithResult} from './result.store.ts'
 import {
   describeAnalysis,
   describeAnalysisOutcome,
@@ -34,7 +41,7 @@ import {
   parseAnalysisQuery,
   parseResultSummary,
   parseStoredHits,
-  type ReviewedResult,
+  type ResultWithExplanations,
 } from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 import {buildAnalysisJobView, buildTestStatusBadge} from './tests.page.ts'
@@ -130,11 +137,11 @@ export function requestedHits(hits: readonly NumberedHit[], query: Record<string
 }
 
 type ResultPageData = LedgerContext & {
-  result: ReviewedResult
+  result: ResultWithExplanations
   table: HitTable
   beyond: {id: string; text: string}[]
   progress: JobProgress | null
-  others: readonly ListedResult[]
+  others: readonly LedgerResultOverview[]
   papers: Awaited<ReturnType<typeof listPapersWithResult>>
   findings: Awaited<ReturnType<typeof findingsOfLedger>>
 }
@@ -145,7 +152,7 @@ export function resultPage(read: ResultPageData, locale: Locale) {
   const {kind} = result
   const path = resultPath(ledger, result.id)
   const list = isSample(kind) ? 'samples' : 'tests'
-  const above = isSample(kind) ? samplesPath(ledger) : testsPath(ledger)
+  const above = isSample(kind) ? samplesPath(ledger) : ledgerTestsPath(ledger)
   const hits = numberedHits(result)
   const isEnded = result.hitCount !== null
   const isStored = areAllHitsStored(result, hits)
@@ -203,11 +210,11 @@ export function resultPage(read: ResultPageData, locale: Locale) {
     pager: buildPager(first > 1 ? path : null, last < hits.length ? withQuery(path, {after: last}) : null),
     workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isStored, submission: newId()} : null,
     findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null, open > 0) : null,
-    toPaper: writes && isEnded ? `${resultsToPaperPath(ledger)}?result=${result.id}` : null,
+    toPaper: writes && isEnded ? `${attachToWorkingPaperPath(ledger)}?result=${result.id}` : null,
     again: writes
       ? {href: `${above}/${isSample(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
       : null,
-    facts: resultSourceFacts(read, locale),
+    facts: listResultProvenance(read, locale),
     papers: read.papers.map((paper) => ({href: workingPaperPath(paper), label: `${paper.reference} ${paper.title}`})),
     others: read.others.map((other) => ({
       href: resultPath(ledger, other.id),

@@ -4,20 +4,24 @@ import {scheduleJob} from '#services/jobs'
 import {listRoutes, sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
 import {requiredTickedIds} from '#web/fields'
-import {paperRoute} from '../../fieldwork/paper/paper-route.ts'
-import {loadEngagementForPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
+import {workingPaperRoute} from '../../fieldwork/paper/paper-route.ts'
+import {loadEngagementForWorkingPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
 import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {exportHitsJob, isSample, rankingPath, resultPath, testsPath} from './analysis.ts'
-import {attachResultsToPaper, detachResultFromPaper, draftFindingFromHit} from './attached-results.actions.ts'
+import {exportHitsJob, isSample, ledgerRowRankingPath, ledgerTestsPath, resultPath} from './analysis.ts'
+import {
+  attachResultsToWorkingPaper,
+  detachResultFromWorkingPaper,
+  draftFindingFromHit,
+} from './attached-results.actions.ts'
 import {explainHits, revokeExplanation} from './explanation.actions.ts'
-import {describeExplainedHits, describeLedgerHits, hitId, listUnstoredHitExplanations} from './explanation.page.ts'
+import {describeExplainedHits, describeLedgerHits, hitId, listExplanationsOfOmittedItems} from './explanation.page.ts'
 import {listExplanationBatch} from './explanation.store.ts'
-import {applyExplanationsToResults, applyHitExplanations, unexplainedHitLines} from './explanation.ts'
+import {applyAuditorExplanations, applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
 import {explanationText, hitTable, numberedHits} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
 import {areAllHitsStored, maxStoredRows} from './outcome.ts'
-import {loadRankedResults} from './ranking.ts'
+import {loadResultsForRowRanking} from './ranking.ts'
 import {
   assertLedgerTestable,
   crumbsToLedger,
@@ -33,8 +37,8 @@ import {
   ledgerResultsByIds,
   listLedgerResults,
   listPapersWithResult,
+  listWorkingPaperOptions,
   loadResultProgress,
-  paperChoices,
 } from './result.store.ts'
 import {describeAnalysisOutcome, formatAnalysisName, latestTestResults, parseStoredHits} from './result.ts'
 
@@ -53,10 +57,12 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       results: field.custom({kind: 'checkboxes', label: 'analysis.paper.results'}, requiredTickedIds()),
     },
     async widgets({ledger, offered}, t) {
-      const papers = (await paperChoices(deps.db, ledger.engagementId)).map(({id, reference, title, state}) => ({
-        value: id,
-        label: `${reference} ${title} (${t(`paper.state.${state}`)})`,
-      }))
+      const papers = (await listWorkingPaperOptions(deps.db, ledger.engagementId)).map(
+        ({id, reference, title, state}) => ({
+          value: id,
+          label: `${reference} ${title} (${t(`paper.state.${state}`)})`,
+        }),
+      )
       const options = offered.map((row) => ({
         value: row.id,
         label: formatAnalysisName(row.kind, t),
@@ -66,7 +72,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     },
     values: ({offered}) => ({paperId: 'new', results: pluckIds(offered)}),
     page({named, ...data}, t) {
-      const back = named ? resultPath(data.ledger, named.id) : testsPath(data.ledger)
+      const back = named ? resultPath(data.ledger, named.id) : ledgerTestsPath(data.ledger)
       const label = named ? formatAnalysisName(named.kind, t) : t('analysis.tests.title')
       return {
         title: t('analysis.paper.put'),
@@ -78,7 +84,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       }
     },
     run: (tx, {ledger}, {paperId, results}) =>
-      attachResultsToPaper(tx, ledger, results, paperId === 'new' ? null : paperId),
+      attachResultsToWorkingPaper(tx, ledger, results, paperId === 'new' ? null : paperId),
     redirect: (id, {ledger}) => workingPaperPath({engagementId: ledger.engagementId, id}),
     flash: 'analysis.said.inPaper',
   })
@@ -99,7 +105,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   button('finding', {
     postTo: `${resultRoute}/findings`,
     load: (ctx: Ctx) => loadCompletedResult(ctx, deps),
-    fields: {hit: field.omissible(field.integer(1, maxStoredRows))},
+    fields: {hit: field.asRemovableField(field.integer(1, maxStoredRows))},
     adapt: (_, {state}) => (state.body.hit === 'all' ? {hit: null} : {}),
     run: (tx, data, {hit}) => draftFindingFromHit(tx, data, hit),
     redirect: findingPath,
@@ -107,9 +113,10 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   button('removal', {
-    postTo: `${paperRoute}/results/:resultId/removal`,
-    load: async (ctx: Ctx) => loadWorkingPaper(ctx, deps, (await loadEngagementForPapers(ctx, deps)).engagement.id),
-    run: (tx, {engagementId, id}, _, {param}) => detachResultFromPaper(tx, engagementId, id, param('resultId')),
+    postTo: `${workingPaperRoute}/results/:resultId/removal`,
+    load: async (ctx: Ctx) =>
+      loadWorkingPaper(ctx, deps, (await loadEngagementForWorkingPapers(ctx, deps)).engagement.id),
+    run: (tx, {engagementId, id}, _, {param}) => detachResultFromWorkingPaper(tx, engagementId, id, param('resultId')),
     redirect: (_, paper) => workingPaperPath(paper),
     flash: 'analysis.said.removed',
   })
@@ -141,7 +148,7 @@ async function loadResult(ctx: Ctx, deps: Deps) {
   const more = {
     result,
     table: await hitTable(db, {ledger, result}, requestedHits(numberedHits(result), parseQueryParams(ctx)), reader),
-    beyond: await listUnstoredHitExplanations(db, {ledger, result}, reader),
+    beyond: await listExplanationsOfOmittedItems(db, {ledger, result}, reader),
     progress: await loadResultProgress(db, result),
     others: await applyExplanationsToResults(
       db,
@@ -176,7 +183,7 @@ const maxHitsPerExplanation = 500
 
 type Origin = Awaited<ReturnType<typeof loadOrigin>>
 
-const originPath = ({ledger, result}: Origin) => (result ? resultPath(ledger, result.id) : rankingPath(ledger))
+const originPath = ({ledger, result}: Origin) => (result ? resultPath(ledger, result.id) : ledgerRowRankingPath(ledger))
 
 /**
  * Keeps the query string in the form's action, because it selects the hits and is needed to redisplay a rejected form.
@@ -254,11 +261,11 @@ async function loadSelectedHits(ctx: Ctx, deps: Deps) {
   const query = new URLSearchParams(ctx.querystring)
   const ticks = new Set(query.getAll('tick').map(Number))
   const hits = result
-    ? numberedHits(await applyHitExplanations(deps.db, ledger, result))
+    ? numberedHits(await applyAuditorExplanations(deps.db, ledger, result))
         .filter(({number, explanation}) => !explanation && (query.has('all') || ticks.has(number)))
         .map((hit) => ({...hit, kind: result.kind, id: hitId(result, hit)}))
-    : (await loadRankedResults(deps.db, ledger)).flatMap((each) =>
-        unexplainedHitLines(each)
+    : (await loadResultsForRowRanking(deps.db, ledger)).flatMap((each) =>
+        iterateUnexplainedRowGroups(each)
           .filter((lines) => lines.some((line) => ticks.has(line)))
           .map((lines) => ({lines, kind: each.kind, id: hitId(each, {lines})}))
           .toArray(),

@@ -1,7 +1,7 @@
 // Stores ledger test results and loads the default test parameters. Anyone who may read a ledger may read its results.
 import {sql} from 'kysely'
 import {columnContains, type Reader, type Writer, withEvents} from '#core'
-import {type JobProgress, jobProgress} from '#services/jobs'
+import {type JobProgress, loadJobProgress} from '#services/jobs'
 import {holidayCalendar, readSetting} from '#services/settings'
 import {addDays, type Day, dayFromParts, fiscalYearEnd, fiscalYearOf, fiscalYearStart, yearOf} from '#thai'
 import {selectLedgerRows} from '../ledger/ledger.store.ts'
@@ -18,10 +18,10 @@ export const ledgerResultRows = withEvents('ledgerResult', {
   unlogged: 'all',
 })
 
-export type ListedResult = Omit<LedgerResultTable, 'hits' | 'packedHits'>
+export type LedgerResultOverview = Omit<LedgerResultTable, 'hits' | 'packedHits'>
 
 /** Lists a ledger's results without their hits, newest first. */
-export const listLedgerResults = (db: Reader, ledgerId: string): Promise<ListedResult[]> =>
+export const listLedgerResults = (db: Reader, ledgerId: string): Promise<LedgerResultOverview[]> =>
   db
     .selectFrom('ledgerResult')
     .select(['id', 'ledgerId', 'unitId', 'kind', 'parameters', 'jobId', 'hitCount', 'rowCount', 'amount', 'summary'])
@@ -42,10 +42,13 @@ export const listResultsWithoutCoverage = (db: Reader) =>
     .execute()
 
 /** Returns the progress of a pending result's job, or null once the result is complete. */
-export async function loadResultProgress(db: Reader, result: ListedResult | undefined): Promise<JobProgress | null> {
+export async function loadResultProgress(
+  db: Reader,
+  result: LedgerResultOverview | undefined,
+): Promise<JobProgress | null> {
   if (!result || result.hitCount !== null) return null
   // Old jobs are deleted, so a missing job counts as failed.
-  return (await jobProgress(db, result.jobId ?? '')) ?? {state: 'failed', percent: 0, said: null, error: null}
+  return (await loadJobProgress(db, result.jobId ?? '')) ?? {state: 'failed', percent: 0, said: null, error: null}
 }
 
 /** Lists the working papers to which a result is attached, ordered by reference. */
@@ -58,7 +61,7 @@ export const listPapersWithResult = (db: Reader, engagementId: string, resultId:
     .orderBy('referenceKey')
     .execute()
 
-export const paperChoices = (db: Reader, engagementId: string) =>
+export const listWorkingPaperOptions = (db: Reader, engagementId: string) =>
   db
     .selectFrom('workingPaper')
     .select(['id', 'reference', 'title', 'state'])

@@ -13,12 +13,12 @@ import {
   type AnalysisSummary,
   isSample,
   type LedgerHit,
+  ledgerTestKinds,
   type ResultKind,
   type RowSkipReason,
   type StoredHit,
-  testKinds,
 } from './analysis.ts'
-import {atIssueMeasures} from './at-issue.ts'
+import {questionedAmountBasisByTest} from './at-issue.ts'
 import {getLedgerShape} from './book.store.ts'
 import {ageingStartField} from './book.ts'
 import {listExpectedLedgerFields} from './cells.ts'
@@ -55,7 +55,7 @@ type Review = {
   grown: ReadonlyMap<string, HitExplanationTable>
   open: Pick<LedgerResultTable, 'hitCount' | 'rowCount' | 'amount'>
 }
-export type ReviewedResult<Result = LedgerResultTable> = Result & {review?: Review}
+export type ResultWithExplanations<Result = LedgerResultTable> = Result & {review?: Review}
 
 /**
  * Returns a key that identifies a flagged item within its test result. The key uses the first row number and the row
@@ -75,13 +75,13 @@ export function linesOfHits(result: LedgerResultTable): IteratorObject<number[]>
 
 /** Returns the latest completed result of each test. `results` must be ordered newest first. */
 export const latestTestResults = <Result extends ResultCounts>(results: readonly Result[]): Result[] =>
-  testKinds.flatMap((kind) => results.find((each) => each.kind === kind && each.hitCount !== null) ?? [])
+  ledgerTestKinds.flatMap((kind) => results.find((each) => each.kind === kind && each.hitCount !== null) ?? [])
 
 /**
  * Hashes a result with its explanations and its ledger's hashes. A working paper's sign-off covers the result through
  * this hash.
  */
-export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: ReviewedResult): string {
+export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: ResultWithExplanations): string {
   const {kind, parameters, hitCount, rowCount, amount, summary, hits, recordedAt, recordedByName} = result
   const all = [
     fileHash,
@@ -120,7 +120,7 @@ export function describeAnalysis(ledger: LedgerTable, {kind, parameters}: Analys
   })
 }
 
-type ResultCounts = ReviewedResult<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
+type ResultCounts = ResultWithExplanations<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
 
 /**
  * Returns a test result without the total amount of its flagged rows. Use this where readers could mistake that total
@@ -199,7 +199,7 @@ export function formatResultRemarks(
   const {said = [], atIssue: amount} = parseResultSummary(result)
   return [
     ...(amount
-      ? [t('analysis.atIssue.ofAll', {what: t(`analysis.atIssue.${atIssueMeasures[result.kind]}`), amount})]
+      ? [t('analysis.atIssue.ofAll', {what: t(`analysis.atIssue.${questionedAmountBasisByTest[result.kind]}`), amount})]
       : []),
     ...said
       .filter(({key}) => result.coverage === null || !repeatsCoverage.test(key))

@@ -7,7 +7,7 @@ import {calculatePlannedSampleSize, toSamplingPlan} from '../sampling/plan.field
 import {parseStratumBounds, type SampleInput} from './analysis.fields.ts'
 import type {AnalysisParameters, AnalysisQuery, SampleKind} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
-import {amountField} from './book.ts'
+import {getLedgerAmountField} from './book.ts'
 import {listLedgerResults} from './result.store.ts'
 import {parseAnalysisQuery} from './result.ts'
 
@@ -55,7 +55,7 @@ async function countRows(
   side: AnalysisParameters['side'],
 ): Promise<number> {
   if (!side) return ledger.rowCount ?? 0
-  const amount = sql<number>`coalesce(${sql.ref(amountField(getLedgerShape(ledger)))}, 0)`
+  const amount = sql<number>`coalesce(${sql.ref(getLedgerAmountField(getLedgerShape(ledger)))}, 0)`
   const {count} = await db
     .selectFrom('ledgerRow')
     .select(({fn}) => fn.countAll().as('count'))

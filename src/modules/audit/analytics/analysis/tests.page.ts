@@ -6,21 +6,21 @@ import {callout, pageHead} from '#web'
 import {ledgerFieldLabel} from '../ledger/ledger.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
+  attachToWorkingPaperPath,
   isSample,
-  rankingPath,
+  ledgerRowRankingPath,
+  ledgerTestGroups,
+  ledgerTestsPath,
   resultPath,
-  resultsToPaperPath,
   samplesPath,
   type TestKind,
-  testGroups,
-  testsPath,
 } from './analysis.ts'
-import {atIssueMeasures} from './at-issue.ts'
+import {questionedAmountBasisByTest} from './at-issue.ts'
 import {getLedgerShape} from './book.store.ts'
 import type {LedgerTestDefaults} from './book.ts'
 import {ledgerTests, listTestsWithMissingFields} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
-import type {ListedResult} from './result.store.ts'
+import type {LedgerResultOverview} from './result.store.ts'
 import {
   describeAnalysis,
   describeResultCoverage,
@@ -28,11 +28,11 @@ import {
   formatHitCounts,
   parseAnalysisQuery,
   parseResultSummary,
-  type ReviewedResult,
+  type ResultWithExplanations,
   withoutTotalAmount,
 } from './result.ts'
 
-const listPaths = {tests: testsPath, samples: samplesPath, ranking: rankingPath}
+const listPaths = {tests: ledgerTestsPath, samples: samplesPath, ranking: ledgerRowRankingPath}
 
 /** Builds the heading and tabs shared by a ledger's tests, ranking and samples pages. */
 export function buildAnalysisPageHead(read: LedgerContext, which: keyof typeof listPaths, t: Translate) {
@@ -63,14 +63,14 @@ export function buildAnalysisJobView(progress: JobProgress | null, href: string,
 }
 
 type TestsPageData = {
-  ended: readonly ReviewedResult<ListedResult>[]
+  ended: readonly ResultWithExplanations<LedgerResultOverview>[]
   usual: LedgerTestDefaults
   progress: JobProgress | null
 }
 
 export function testsPage(read: LedgerContext, {ended, usual, progress}: TestsPageData, t: Translate) {
   const {ledger, writes} = read
-  const path = testsPath(ledger)
+  const path = ledgerTestsPath(ledger)
   const tests = ledger.confirmedOn ? listTestsWithMissingFields(getLedgerShape(ledger)) : []
   const rowOf = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)
@@ -96,8 +96,8 @@ export function testsPage(read: LedgerContext, {ended, usual, progress}: TestsPa
     ...buildAnalysisPageHead(read, 'tests', t),
     ...job,
     runAll: writes && !job.running ? {action: path, submission: newId(), again: ended.length > 0} : null,
-    toPaper: writes && ended.length > 0 ? resultsToPaperPath(ledger) : null,
-    groups: Object.entries(testGroups)
+    toPaper: writes && ended.length > 0 ? attachToWorkingPaperPath(ledger) : null,
+    groups: Object.entries(ledgerTestGroups)
       .map(([group, kinds]) => ({name: t(`analysis.group.${group}`), tests: kinds.filter(offered).map(rowOf)}))
       .filter((group) => group.tests.length > 0),
     lacking: tests
@@ -112,17 +112,17 @@ export function testsPage(read: LedgerContext, {ended, usual, progress}: TestsPa
   }
 }
 
-function foundText(result: ReviewedResult<ListedResult>, t: Translate): string {
+function foundText(result: ResultWithExplanations<LedgerResultOverview>, t: Translate): string {
   const {atIssue: amount} = parseResultSummary(result)
   if (!amount) return formatHitCounts(result, t)
   const key = result.review?.explained.size ? 'analysis.atIssue.ofAll' : 'analysis.atIssue.total'
-  return `${formatHitCounts(withoutTotalAmount(result), t)} ${t(key, {what: t(`analysis.atIssue.${atIssueMeasures[result.kind]}`), amount})}`
+  return `${formatHitCounts(withoutTotalAmount(result), t)} ${t(key, {what: t(`analysis.atIssue.${questionedAmountBasisByTest[result.kind]}`), amount})}`
 }
 
 /** Builds the status badge of a test result. The badge is green only if every row was tested and none was flagged. */
 export function buildTestStatusBadge(
   ledger: LedgerTable,
-  result: ReviewedResult<ListedResult> | undefined,
+  result: ResultWithExplanations<LedgerResultOverview> | undefined,
   t: Translate,
 ) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
@@ -139,7 +139,7 @@ export function buildTestStatusBadge(
 }
 
 /** Builds the page that lists a ledger's samples. */
-export function samplesPage(read: LedgerContext, results: readonly ListedResult[], t: Translate) {
+export function samplesPage(read: LedgerContext, results: readonly LedgerResultOverview[], t: Translate) {
   const {ledger, writes} = read
   return {
     ...buildAnalysisPageHead(read, 'samples', t),

@@ -1,11 +1,11 @@
 import {type Caller, can, type Deps, type ReasonOnlyInput, type Tx, yieldToEventLoop} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {deleteUploadedFile, type ImportHandler, type ImportParameters} from '#services/imports'
-import {isJobActive, jobProgress, scheduleJob} from '#services/jobs'
+import {isJobActive, loadJobProgress, scheduleJob} from '#services/jobs'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
-import {lockEngagementForPapers} from '../../fieldwork/paper/working-paper.actions.ts'
+import {lockEngagementForWorkingPapers} from '../../fieldwork/paper/working-paper.actions.ts'
 import {requireTeamMember} from '../../fieldwork/team/team.ts'
-import {requireUnimpaired} from '../../fieldwork/team/unimpaired.ts'
+import {assertAuditorIndependent} from '../../fieldwork/team/unimpaired.ts'
 import type {LedgerReconciliation} from './ledger.fields.ts'
 import {deleteLedgerRowBatch, ledgers} from './ledger.store.ts'
 import {type LedgerKind, ledgerPath, ledgersPath, readLedgerJob} from './ledger.ts'
@@ -36,7 +36,7 @@ export async function ledgerImportHandler(
         const ledger = await lockUnconfirmedLedger(tx, engagementId, id, null)
         await ledgers.change(tx, ledger, {...pendingImportColumns, jobId: await plan()}, 'reading-requested')
       } else {
-        await requireTeamMember(tx, await lockEngagementForPapers(tx, engagementId, 'work'))
+        await requireTeamMember(tx, await lockEngagementForWorkingPapers(tx, engagementId, 'work'))
         const input = {
           engagementId,
           unitId,
@@ -74,10 +74,10 @@ async function lockUnconfirmedLedger(
   id: string,
   version: number | null,
 ): Promise<LedgerTable> {
-  await requireTeamMember(tx, await lockEngagementForPapers(tx, engagementId, 'work'))
+  await requireTeamMember(tx, await lockEngagementForWorkingPapers(tx, engagementId, 'work'))
   const ledger = await ledgers.lockForUpdate(tx, id, 'work', null)
   if (ledger.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
-  if (isJobActive(await jobProgress(tx.db, ledger.jobId ?? ''))) throw conflict('ledger.problem.underWay')
+  if (isJobActive(await loadJobProgress(tx.db, ledger.jobId ?? ''))) throw conflict('ledger.problem.underWay')
   if (version !== null && version !== ledger.version) throw conflict('ledger.problem.readMeanwhile')
   return ledger
 }
@@ -112,9 +112,9 @@ export function assertLedgerWithdrawable({state}: LedgerTable): void {
  */
 export const ledgerWithdrawal = ledgers.withdrawal({
   async lockEntry(tx, engagementId, id) {
-    const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+    const engagement = await lockEngagementForWorkingPapers(tx, engagementId, 'work')
     await requireTeamMember(tx, engagement)
-    await requireUnimpaired(tx, engagement)
+    await assertAuditorIndependent(tx, engagement)
     return ledgers.lockForUpdate(tx, id, 'work', null)
   },
   version: 'none',

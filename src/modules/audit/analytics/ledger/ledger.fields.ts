@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {tableUploadField} from '#services/imports'
 import {field, type VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {isLedgerReconciled, type LedgerTotals, ledgerKinds, maxLedgerRows} from './ledger.ts'
 
 const kindOptions = (t: Translate) =>
@@ -36,7 +36,9 @@ export function validateLedgerReconciliation(
   const why = controlTotal === null ? 'noControl' : by > 0 ? 'totalDiffers' : 'countDiffers'
   const isUnexplained = differenceReason === null && !isLedgerReconciled(ledger, {controlTotal, controlCount})
   return [
-    controlTotal !== null && controlSource === null ? problemAt('controlSource', 'ledger.problem.noSource') : [],
-    isUnexplained ? problemAt('differenceReason', `ledger.problem.${why}`, {by, count: ledger.rowCount ?? 0}) : [],
+    controlTotal !== null && controlSource === null ? buildFieldError('controlSource', 'ledger.problem.noSource') : [],
+    isUnexplained
+      ? buildFieldError('differenceReason', `ledger.problem.${why}`, {by, count: ledger.rowCount ?? 0})
+      : [],
   ].flat()
 }

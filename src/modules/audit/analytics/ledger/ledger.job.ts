@@ -3,9 +3,9 @@ import {createHash, hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
 import {orNotFound, Refusal, releasableBytes, releaseBuffer} from '#lib'
 import {runInWorker, unpackRows} from '#lib/sheets'
-import {buildAuditImportTarget, type CellProblem, type ImportRemark, openQuestions} from '#lib/tables'
-import {agencyTarget} from '#modules/personnel'
-import {loadUploadedFile, saveImportReading} from '#services/imports'
+import {buildAuditImportTarget, type CellProblem, type ImportRemark, listUnansweredImportQuestions} from '#lib/tables'
+import {loadExpectedImportAgency} from '#modules/personnel'
+import {loadUploadedFile, saveImportParseResult} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {deleteLedgerRowBatch, insertLedgerRows, ledgers} from './ledger.store.ts'
@@ -90,7 +90,7 @@ export const importLedgerFile: JobRunner = async (deps, run) => {
   const {fileHash, ...read} = await readFile(deps, ledger)
   if (read.reading.questions.length === 0) throw new Refusal('invalid', {key: 'table.problem.empty'})
   const problems = validateParsedLedger(read)
-  const isWhole = problems.length === 0 && openQuestions(read.reading).length === 0
+  const isWhole = problems.length === 0 && listUnansweredImportQuestions(read.reading).length === 0
   const tallied = createLedgerAccumulator(ledger.id, read)
   for (let at = 0; isWhole && at < read.pieces.length; at += chunksPerTransaction) {
     if (signal.aborted) return null
@@ -117,7 +117,10 @@ export const importLedgerFile: JobRunner = async (deps, run) => {
 
 async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable) {
   const {agencyId, fiscalYear} = orNotFound(await engagementById(deps.db, engagementId))
-  const target = {...buildAuditImportTarget(fiscalYear, title), agency: await agencyTarget(deps.db, agencyId)}
+  const target = {
+    ...buildAuditImportTarget(fiscalYear, title),
+    agency: await loadExpectedImportAgency(deps.db, agencyId),
+  }
   const {bytes, answers} = await loadUploadedFile(deps, id, releasableBytes)
   const fileHash = hash('sha256', bytes)
   const task = {bytes, kind, target, answers, today: deps.clock.today()}
@@ -133,7 +136,7 @@ async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable
 function validateParsedLedger({reading, fields, pieces}: ParsedLedger): CellProblem[] {
   // The import may have asked the user a question about the table's title. Until it is answered, the columns are
   // unknown, so missing amount columns are not reported.
-  const isWaiting = reading.sheets.length === 0 && openQuestions(reading).length > 0
+  const isWaiting = reading.sheets.length === 0 && listUnansweredImportQuestions(reading).length > 0
   if (reading.problems.length > 0 || isWaiting) return reading.problems
   const hasAmounts = fields.some((field) => field === 'amount' || field === 'debit' || field === 'credit')
   if (hasAmounts && pieces.length > 0) return []
@@ -151,7 +154,7 @@ async function conclude(
   const result = {location: ledgerPath(ledger)}
   await transact(deps, run.caller, async (tx) => {
     if (figures) await ledgers.change(tx, await ledgers.locked(tx, ledger.id, ledger.version), figures, 'read')
-    await saveImportReading(tx, deps.keys, ledger.id, how)
+    await saveImportParseResult(tx, deps.keys, ledger.id, how)
     await run.conclude(tx, result)
   })
   return result

@@ -3,14 +3,14 @@ import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import {formatRowPositions} from '#lib/tables'
 import type {FileView} from '#services/files'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import type {buildImportPanel} from '#services/imports'
 import {isJobActive, type JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, formatWithCommas, type Lang} from '#thai'
 import {buildPager, callout, confirmButton, listPage, optionalFact, type PageReader, pageHead} from '#web'
 import {engagementPath, engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {papersReadOnlyReason, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
+import {getWorkingPaperReadOnlyReason, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {listLedgerDependants} from './ledger.store.ts'
 import {
@@ -87,7 +87,7 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
     facts: buildLedgerFacts(ledger, reader),
     hashes: ledger.rowsHash && {file: ledger.fileHash, rows: ledger.rowsHash},
     files,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -187,7 +187,7 @@ export function ledgersPage(
   rows: readonly LedgerTable[],
   t: Translate,
 ) {
-  const why = papersReadOnlyReason(engagement)
+  const why = getWorkingPaperReadOnlyReason(engagement)
   const place = {
     ...pageHead(t('ledger.many'), ...crumbsToLedgers(engagement, t).slice(0, -1)),
     lead: t('ledger.lead'),

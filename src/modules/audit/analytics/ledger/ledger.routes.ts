@@ -3,7 +3,7 @@ import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {buildImportFormOptions, buildImportPanel, findUploadedTable} from '#services/imports'
-import {isJobActive, jobProgress} from '#services/jobs'
+import {isJobActive, loadJobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -15,11 +15,11 @@ import {
   withdrawalButton,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
 import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
-import {loadEngagementForPapers, loadEngagementHeaderForPapers} from '../../fieldwork/paper/read-paper.ts'
-import {papersReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
+import {loadEngagementForWorkingPapers, loadEngagementHeaderWithAccess} from '../../fieldwork/paper/read-paper.ts'
+import {getWorkingPaperReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
 import {
   assertLedgerWithdrawable,
   confirmLedger,
@@ -43,15 +43,15 @@ const ledgersRoute = `${engagementsPath}/:id/ledgers`
 const ledgerRoute = `${ledgersRoute}/:ledgerId`
 
 function assertPapersWritable(engagement: EngagementRow): void {
-  const why = papersReadOnlyReason(engagement)
+  const why = getWorkingPaperReadOnlyReason(engagement)
   if (why) throw new Refusal('conflict', why)
 }
 
 export function ledgerRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
-    const {engagement, writes} = await loadEngagementForPapers(ctx, deps)
+    const {engagement, writes} = await loadEngagementForWorkingPapers(ctx, deps)
     if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-    if (!writes && !papersReadOnlyReason(engagement)) throw forbidden('team.problem.notMember')
+    if (!writes && !getWorkingPaperReadOnlyReason(engagement)) throw forbidden('team.problem.notMember')
     return engagement
   }
   const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), entry: await loadRequestedLedger(ctx, deps)})
@@ -67,7 +67,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     fields: ledgerUploadFields,
     values: () => ({kind: 'payments'}),
     page: (_, t) => ({title: t('ledger.add'), lead: t('table.asItIs'), verb: t('ledger.send')}),
-    check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
+    check: ({file}) => (file ? [] : [buildFieldError('file', 'table.problem.noFile')]),
     ...buildImportFormOptions(
       deps,
       'ledger',
@@ -143,17 +143,17 @@ async function loadRequestedLedger(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
-  const file = await loadEngagementHeaderForPapers(ctx, deps)
+  const file = await loadEngagementHeaderWithAccess(ctx, deps)
   const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
   return ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx))
 }
 
 async function loadLedger(ctx: Ctx, deps: Deps) {
   const {db} = deps
-  const {engagement, writes} = await loadEngagementHeaderForPapers(ctx, deps)
+  const {engagement, writes} = await loadEngagementHeaderWithAccess(ctx, deps)
   const ledger = await loadRequestedLedger(ctx, deps)
   const reader = getPageReader(ctx, deps)
-  const job = ledger.state === 'reading' ? await jobProgress(db, ledger.jobId ?? '') : null
+  const job = ledger.state === 'reading' ? await loadJobProgress(db, ledger.jobId ?? '') : null
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
   const params = {after, unread: ctx.query.unread === 'yes'}
   const isOpen = writes && ledger.confirmedOn === null && !isJobActive(job)

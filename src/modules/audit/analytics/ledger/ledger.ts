@@ -49,7 +49,7 @@ export const parseLedgerFields = ({fields}: {fields: string | null}): LedgerFiel
 export const totalField = (fields: readonly LedgerField[]) => (fields.includes('debit') ? 'debit' : 'amount')
 
 /** Returns the message key that explains why a ledger cannot be tested or sampled, or null if it can. */
-export function whyUntestable({state}: {state: string}): string | null {
+export function getLedgerUntestableReason({state}: {state: string}): string | null {
   if (state === 'confirmed') return null
   return state === 'withdrawn' ? 'ledger.problem.withdrawn' : 'analysis.problem.notConfirmed'
 }

@@ -1,5 +1,5 @@
 // Interprets the text in a procurement list: the procurement method, the contract status and what was bought.
-import {wordKey} from '#lib/tables'
+import {normaliseForMatching} from '#lib/tables'
 import {arabicDigits} from '#thai'
 
 const direct = /เจาะจง|ตกลงราคา|specific|direct/i
@@ -57,4 +57,4 @@ const verbs = /^(?:โครงการ|ประกวดราคา|กา�
  * โดยวิธีเฉพาะเจาะจง` becomes `วัสดุสำนักงาน` (office supplies).
  */
 export const extractPurchaseSubject = (description: string): string =>
-  wordKey(arabicDigits(description).replace(methodInName, '').replace(asides, '')).replace(verbs, '')
+  normaliseForMatching(arabicDigits(description).replace(methodInName, '').replace(asides, '')).replace(verbs, '')

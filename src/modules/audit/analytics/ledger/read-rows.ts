@@ -2,17 +2,17 @@
 // and its text is kept separately.
 
 import {readJson} from '#lib'
-import {formatCellAsText, packRows, rowsPerPackedBlock, type Sheet, tooManyRows} from '#lib/sheets'
+import {formatCellAsText, packRows, rowsPerPackedBlock, type Sheet, tooManyRowsRefusal} from '#lib/sheets'
 import {
   cleanCell,
   hasKnownLayout,
   type ImportAnswers,
   type ImportTarget,
   isBlankOrDash,
+  normaliseForMatching,
   readLargeTable,
   type TableReadReport,
   type TableRow,
-  wordKey,
 } from '#lib/tables'
 import {type Day, readLedgerAmount} from '#thai'
 import {parseAwardCell, parseContractCell} from './joint-cells.ts'
@@ -59,7 +59,7 @@ export function parseLedgerRows(
   let otherDays = 0
   const partyNo = partyNumbers()
   function add(row: ParsedLedgerRow): void {
-    if (pieces.length * rowsPerPackedBlock + rows.length >= maxLedgerRows) throw tooManyRows(maxLedgerRows)
+    if (pieces.length * rowsPerPackedBlock + rows.length >= maxLedgerRows) throw tooManyRowsRefusal(maxLedgerRows)
     if (row.party !== null) row.partyNo = partyNo(row.party)
     if (kind === 'vouchers' && above && isContinuationRow(row)) {
       Object.assign(row, {number: above.number, day: above.day})
@@ -259,7 +259,7 @@ function partyNumbers(): (name: string) => number {
   const byKey = new Map<string, number>()
   return (name) =>
     byName.getOrInsertComputed(name, () => {
-      const key = wordKey(name)
+      const key = normaliseForMatching(name)
       return byKey.getOrInsert(key.replace(legalForm, '') || key, byKey.size + 1)
     })
 }

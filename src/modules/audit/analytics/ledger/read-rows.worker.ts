@@ -1,6 +1,6 @@
 // The thread in which the file of a ledger is read.
 import {Refusal, releaseBuffer} from '#lib'
-import {extraRowAllowance, serveWorkerTasks, sheetLimits, tooManyRows} from '#lib/sheets'
+import {extraRowAllowance, serveWorkerTasks, sheetLimits, tooManyRowsRefusal} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {maxLedgerRows} from './ledger.ts'
 import {type LedgerParseOptions, type ParsedLedger, parseLedgerRows} from './read-rows.ts'
@@ -10,7 +10,9 @@ const ledgerLimits = {...sheetLimits, rows: maxLedgerRows + extraRowAllowance, u
 await serveWorkerTasks<LedgerParseOptions & {bytes: Uint8Array}, never, ParsedLedger>(
   async ({bytes, ...params}) => {
     const sheets = await parseSheets(bytes, ledgerLimits).catch((error) => {
-      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(maxLedgerRows) : error
+      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows'
+        ? tooManyRowsRefusal(maxLedgerRows)
+        : error
     })
     releaseBuffer(bytes)
     return parseLedgerRows(sheets, params)

@@ -15,7 +15,7 @@ import {
   show,
   wantsJson,
 } from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
 import {
@@ -26,12 +26,12 @@ import {
   validateExpectedError,
 } from './plan.fields.ts'
 import {
+  calculateStringerBound,
+  calculateUpperErrorCount,
   formatUpperBound,
   maxSampleSize,
   sampleSize,
   samplingMeasures,
-  stringerRate,
-  upperErrorCount,
   upperErrorRates,
 } from './statistics.ts'
 
@@ -95,12 +95,12 @@ const boundCalculator: Calculator<typeof boundFields> = {
   fields: {...boundFields, deviations: field.custom({kind: 'number', help: true}, boundFields.deviations.schema)},
   check({method, n = Number.NaN, deviations, population, taints = []}) {
     if (method === 'monetary' && deviations && taints.length === 0)
-      return [problemAt('deviations', 'sampling.problem.needsTaints')]
-    if (method === 'monetary') return taints.length > n ? [problemAt('taints', 'sampling.problem.aboveSize')] : []
+      return [buildFieldError('deviations', 'sampling.problem.needsTaints')]
+    if (method === 'monetary') return taints.length > n ? [buildFieldError('taints', 'sampling.problem.aboveSize')] : []
     return [
-      ...(deviations === null ? [problemAt('deviations', 'form.required')] : []),
-      ...(deviations && deviations > n ? [problemAt('deviations', 'sampling.problem.aboveSize')] : []),
-      ...(population && population < n ? [problemAt('population', 'sampling.problem.belowSize')] : []),
+      ...(deviations === null ? [buildFieldError('deviations', 'form.required')] : []),
+      ...(deviations && deviations > n ? [buildFieldError('deviations', 'sampling.problem.aboveSize')] : []),
+      ...(population && population < n ? [buildFieldError('population', 'sampling.problem.belowSize')] : []),
     ]
   },
   calculate(input, t) {
@@ -131,13 +131,16 @@ function calculateUpperLimit({
   distribution,
 }: Input<typeof boundFields>) {
   if (method === 'monetary') {
-    const upper = Math.min(1, stringerRate(confidence, n, taints, upperErrorRates[distribution ?? 'binomial']))
+    const upper = Math.min(
+      1,
+      calculateStringerBound(confidence, n, taints, upperErrorRates[distribution ?? 'binomial']),
+    )
     return {projected: sumCounts(taints.filter((taint) => taint > 0)) / n, upper, items: null, basis: 'stringer'}
   }
   const k = deviations ?? 0
   if (!population)
     return {projected: k / n, upper: upperErrorRates.binomial(confidence, n, k), items: null, basis: 'binomial'}
-  const items = upperErrorCount(confidence, n, k, population)
+  const items = calculateUpperErrorCount(confidence, n, k, population)
   return {projected: k / n, upper: items / population, items, basis: 'hypergeometric'}
 }
 

@@ -6,7 +6,7 @@ import {
   calculateItemError,
   type DrawnSample,
   getItemBookValue,
-  getItemTick,
+  getSampleItemResult,
   hasFailedCheck,
   isItemExamined,
   type SampleExamination,
@@ -16,17 +16,17 @@ import {
 export const formatExaminationProgress = ({sample: {items}, sheet}: SampleExamination, t: Translate): string =>
   t('sampling.progress', {done: items.filter((item) => isItemExamined(sheet, item)).length, all: items.length})
 
-export const sampleItemFacts = ({headings}: DrawnSample, {cells}: TickSheetItem) =>
+export const listSampleItemDetails = ({headings}: DrawnSample, {cells}: TickSheetItem) =>
   cells.flatMap((value, at) => (value ? {label: headings[at] ?? '', value} : []))
 
 export const formatSampleItem = (sample: DrawnSample, item: TickSheetItem): string =>
-  sampleItemFacts(sample, item)
+  listSampleItemDetails(sample, item)
     .map(({label, value}) => `${label} ${value}`)
     .join(' · ')
 
 /** Describes a sampled item's exceptions: failed checks, a difference in amount, and the auditor's note. */
 export function describeItemExceptions({sheet}: SampleExamination, item: TickSheetItem, t: Translate): string {
-  const {marks, audited, note} = getItemTick(sheet, item)
+  const {marks, audited, note} = getSampleItemResult(sheet, item)
   return [
     ...sheet.checks.filter((_, at) => marks[at] === 'fail').map((check) => t('sampling.text.failed', {check})),
     ...(calculateItemError(sheet, item)
@@ -44,7 +44,7 @@ export function describeSampleChecks(examination: SampleExamination, t: Translat
   const {sample, sheet} = examination
   return sheet.checks.map((check, at) => {
     const count = (mark: string | null) =>
-      sample.items.filter((item) => getItemTick(sheet, item).marks[at] === mark).length
+      sample.items.filter((item) => getSampleItemResult(sheet, item).marks[at] === mark).length
     const n = count('pass') + count('fail')
     const bound =
       sample.kind === 'random' && n > 0 && count(null) === 0 && projectItemFailures(examination, n, count('fail'))
@@ -84,7 +84,9 @@ export function describeSampleConclusion(
   const sentence = (name: string) => t(`sampling.text.${unit}.${name}`, values)
   const isCensus = basis === 'census'
   const failed = sample.items.filter((item) => hasFailedCheck(sheet, item)).length
-  const irrelevant = sample.items.filter((item) => getItemTick(sheet, item).marks.every((mark) => mark === 'na')).length
+  const irrelevant = sample.items.filter((item) =>
+    getSampleItemResult(sheet, item).marks.every((mark) => mark === 'na'),
+  ).length
   return [
     found === 0 ? sentence('none') : `${sentence('found')} ${sentence(isCensus ? 'share' : 'projected')}`,
     unit === 'items' && irrelevant > 0 && t('sampling.text.irrelevant', {irrelevant}),

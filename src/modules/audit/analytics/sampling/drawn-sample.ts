@@ -6,7 +6,7 @@ import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {parseAttachedResults} from '../../fieldwork/paper/working-paper.ts'
 import {isSample, type SampleKind} from '../analysis/analysis.ts'
 import {getLedgerShape} from '../analysis/book.store.ts'
-import {amountField} from '../analysis/book.ts'
+import {getLedgerAmountField} from '../analysis/book.ts'
 import {type LedgerWithResult, type Locale, loadLedgerRowsByLine} from '../analysis/hits.page.ts'
 import {ledgerResultsByIds} from '../analysis/result.store.ts'
 import {
@@ -20,9 +20,9 @@ import {
 } from '../analysis/result.ts'
 import {ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {type DrawnSample, ownSampleKey} from './tick-sheet.ts'
+import {type DrawnSample, workingPaperSampleKey} from './tick-sheet.ts'
 
-export async function loadPaperSamples(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {
+export async function loadWorkingPaperSamples(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {
   const own = parseStoredSample(paper.sample)
   const samples = own ? [fromPaper(own, locale.t)] : []
   const ids = parseAttachedResults(paper).map(({id}) => id)
@@ -37,7 +37,7 @@ export async function loadPaperSamples(db: Reader, ability: Ability, paper: Work
 }
 
 const fromPaper = (sample: Sample, t: Translate): DrawnSample => ({
-  key: ownSampleKey,
+  key: workingPaperSampleKey,
   title: formatSampleSummary(sample, t),
   ledgerId: null,
   kind: 'random',
@@ -75,7 +75,7 @@ async function fromLedger(
     hits.flatMap(({lines}) => lines),
   )
   const columns = ledgerDisplayColumns(ledger, lang, t)
-  const amountName = amountField(getLedgerShape(ledger))
+  const amountName = getLedgerAmountField(getLedgerShape(ledger))
   const {parts, population, fullFrom, said: remarks} = parseResultSummary(result)
   const coverage = describeResultCoverage(ledger, result, t)
   // Samples stored by earlier releases have no `population`. For their monetary unit samples, the population's total

@@ -2,12 +2,17 @@
 // (docs/reference/sampling.md).
 
 import {sumCounts} from '#lib'
-import {calculateSamplingPrecision, stringerRate, upperErrorCount, upperErrorRates} from './statistics.ts'
+import {
+  calculateSamplingPrecision,
+  calculateStringerBound,
+  calculateUpperErrorCount,
+  upperErrorRates,
+} from './statistics.ts'
 import {
   calculateItemError,
   type DrawnSample,
   getItemBookValue,
-  getItemTick,
+  getSampleItemResult,
   hasFailedCheck,
   isItemExamined,
   type SampleExamination,
@@ -31,7 +36,7 @@ export type SampleEvaluation = {
 type Figures = Omit<SampleEvaluation, 'verdict'>
 
 const applies = ({sheet}: SampleExamination, item: TickSheetItem) =>
-  getItemTick(sheet, item).marks.some((mark) => mark !== 'na')
+  getSampleItemResult(sheet, item).marks.some((mark) => mark !== 'na')
 
 /**
  * Returns whether the sample's error rate is measured in items rather than in money. If large amounts were more likely
@@ -91,7 +96,7 @@ export function projectItemFailures(
   // binomial limit is used.
   return n < items.length
     ? ({...figures, basis: 'binomial', upper: total * upperErrorRates.binomial(confidence, n, found)} as const)
-    : ({...figures, basis: 'hypergeometric', upper: upperErrorCount(confidence, n, found, count)} as const)
+    : ({...figures, basis: 'hypergeometric', upper: calculateUpperErrorCount(confidence, n, found, count)} as const)
 }
 
 function projectMonetaryError(examination: SampleExamination): Figures {
@@ -111,7 +116,7 @@ function projectMonetaryError(examination: SampleExamination): Figures {
  */
 const selectUpperRate = ({kind, strata: [all]}: DrawnSample): typeof upperErrorRates.binomial =>
   kind === 'random' && all
-    ? (confidence, n, k) => upperErrorCount(confidence, n, k, all.count) / all.count
+    ? (confidence, n, k) => calculateUpperErrorCount(confidence, n, k, all.count) / all.count
     : upperErrorRates.binomial
 
 function project(
@@ -142,7 +147,7 @@ function project(
   const known = sumCounts(inFull.map(errorIn))
   const projected = known + sumCounts(shares)
   const taints = rest > 0 ? shares.map((share) => (share * n) / rest) : []
-  const stringer = known + rest * stringerRate(sheet.confidence, n, taints, selectUpperRate(sample))
+  const stringer = known + rest * calculateStringerBound(sheet.confidence, n, taints, selectUpperRate(sample))
   const errors = strata.map(({count, items}) => ({count, errors: items.map(errorIn)}))
   const precision = byMoney ? 0 : calculateSamplingPrecision(sheet.confidence, errors)
   const figures = {basis: byMoney ? 'stringer' : 'meanPerUnit', total, found, projected: Math.round(projected)} as const

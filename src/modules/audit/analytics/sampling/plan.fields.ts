@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {invalidField, type Problem} from '#lib'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
-import {optionalText, problemAt} from '#web/fields'
+import {buildFieldError, optionalText} from '#web/fields'
 import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
 import {type SamplingMeasure, type SamplingPlan, sampleSize} from './statistics.ts'
 
@@ -48,12 +48,12 @@ export const samplingCriteriaFields = {
 export const defaultSamplingPlan: SamplingPlan = {confidence: 95, tolerable: 5, expected: 0}
 
 export const validateExpectedError = ({tolerable, expected}: Partial<PlanInput>): Problem[] =>
-  tolerable && expected && expected >= tolerable ? [problemAt('expected', 'sampling.problem.expected')] : []
+  tolerable && expected && expected >= tolerable ? [buildFieldError('expected', 'sampling.problem.expected')] : []
 
 export const validateSamplingPlan = (input: Partial<PlanInput>): Problem[] => [
   ...validateExpectedError(input),
   ...(input.size === null && (input.confidence === null || input.tolerable === null)
-    ? [problemAt('size', 'sampling.problem.sizeOrPlan')]
+    ? [buildFieldError('size', 'sampling.problem.sizeOrPlan')]
     : []),
 ]
 

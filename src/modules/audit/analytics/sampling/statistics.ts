@@ -102,14 +102,14 @@ export const upperErrorRates = {
  * Calculates the upper confidence limit for the number of wrong items in a population of known size, when `k` of `n`
  * sampled items were wrong.
  */
-export const upperErrorCount = (confidence: number, n: number, k: number, population: number): number =>
+export const calculateUpperErrorCount = (confidence: number, n: number, k: number, population: number): number =>
   bisect(population, (bad) => jstat().hypgeom.cdf(k, population, bad, n) <= 1 - confidence / 100 + epsilon) - 1
 
 /**
  * Calculates the Stringer bound, the upper error limit of a monetary unit sample, as a share of the book value. Each of
  * the `taints` is an item's error divided by its book value. Understatements (negative taints) are ignored.
  */
-export function stringerRate(
+export function calculateStringerBound(
   confidence: number,
   n: number,
   taints: readonly number[],

@@ -5,13 +5,13 @@ import {type Ability, type Reader, type Tx, translator} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {cleanLines, formatBaht} from '#thai'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
-import {lockPaperForWriting, updatePaperAsDraft} from '../../fieldwork/paper/working-paper.actions.ts'
+import {lockWorkingPaperForEditing, updateWorkingPaperAsDraft} from '../../fieldwork/paper/working-paper.actions.ts'
 import {workingPaperFields} from '../../fieldwork/paper/working-paper.fields.ts'
 import {workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
 import {draftFindingCitingPapers} from '../analysis/attached-results.actions.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {whyUntestable} from '../ledger/ledger.ts'
+import {getLedgerUntestableReason} from '../ledger/ledger.ts'
 import {
   describeItemExceptions,
   describeSampleChecks,
@@ -20,13 +20,13 @@ import {
   formatExaminationProgress,
   formatSampleItem,
 } from './conclusion.ts'
-import {loadPaperSamples} from './drawn-sample.ts'
+import {loadWorkingPaperSamples} from './drawn-sample.ts'
 import {evaluateSample, findEvaluationObstacle} from './evaluation.ts'
-import {mergeTickInput, type TickSheetSetupInput} from './tick-sheet.fields.ts'
+import {mergeSampleItemInput, type TickSheetSetupInput} from './tick-sheet.fields.ts'
 import {
   type DrawnSample,
   findTickSheet,
-  getItemTick,
+  getSampleItemResult,
   hashTickSheet,
   isSampleException,
   isTickSheetConcluded,
@@ -43,11 +43,11 @@ type SheetRef = {engagementId: string; paperId: string; key: string}
 
 /**
  * Locks a working paper for editing and loads one of its samples, with its tick sheet if any.
- * @throws Refusal as `lockPaperForWriting`; not-found: the working paper has no such sample
+ * @throws Refusal as `lockWorkingPaperForEditing`; not-found: the working paper has no such sample
  */
 async function lockSample(tx: Tx, {engagementId, paperId, key}: SheetRef, version: number | null) {
-  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
-  const samples = await loadPaperSamples(tx.db, tx.ability, paper, {lang: 'th', t})
+  const {engagement, paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, version)
+  const samples = await loadWorkingPaperSamples(tx.db, tx.ability, paper, {lang: 'th', t})
   const sample = orNotFound(samples.find((each) => each.key === key))
   return {engagement, paper, samples, sample, sheet: findTickSheet(paper, key)}
 }
@@ -95,7 +95,7 @@ export async function setUpTickSheet(
   }
   const sheet = {key: sample.key, title: sample.title, concluded: null, finding: null, ...before, ...input, ticks}
   if (before && hashTickSheet(before) === hashTickSheet(sheet)) return
-  await updatePaperAsDraft(tx, paper, replaceTickSheet(paper, sheet.key, sheet))
+  await updateWorkingPaperAsDraft(tx, paper, replaceTickSheet(paper, sheet.key, sheet))
   workingPapers.tell(tx, paper, 'ticks-set-up', {
     ...(before && {before: setupPayload(before)}),
     after: setupPayload(sheet),
@@ -117,7 +117,7 @@ const setupPayload = ({title, checks, measure, confidence, tolerable, bookValue}
  * `buildSampleItemFields`, with the item's number as `key`.
  * @returns how many items changed
  */
-export async function saveTicks(
+export async function saveSampleItemResults(
   tx: Tx,
   {paper, sample, sheet: before}: Awaited<ReturnType<typeof lockTickSheet>>,
   rows: readonly {key: string}[],
@@ -126,13 +126,13 @@ export async function saveTicks(
   const sheet = {...before, ticks: {...before.ticks}}
   const changed: TickSheetItem[] = []
   for (const item of sample.items) {
-    const tick = mergeTickInput(before, item, inputs.get(item.number) ?? {})
-    if (isDeepStrictEqual(tick, getItemTick(before, item))) continue
+    const tick = mergeSampleItemInput(before, item, inputs.get(item.number) ?? {})
+    if (isDeepStrictEqual(tick, getSampleItemResult(before, item))) continue
     sheet.ticks[item.number] = tick
     changed.push(item)
   }
   if (changed.length === 0) return 0
-  await updatePaperAsDraft(tx, paper, replaceTickSheet(paper, sheet.key, sheet))
+  await updateWorkingPaperAsDraft(tx, paper, replaceTickSheet(paper, sheet.key, sheet))
   const corrected = changed.filter(({number}) => number in before.ticks)
   const notable = changed.filter((item) => item.number in before.ticks || isSampleException(sheet, item))
   workingPapers.tell(tx, paper, 'ticked', {
@@ -148,7 +148,7 @@ export async function saveTicks(
 
 function ticksPayload(sheet: TickSheet, items: readonly TickSheetItem[]) {
   const ticks = items.map((item) => {
-    const {marks, book, audited, note} = getItemTick(sheet, item)
+    const {marks, book, audited, note} = getSampleItemResult(sheet, item)
     const amounts = [book, audited].flatMap((amount) => (amount === null ? [] : formatBaht(amount)))
     const cells = [...marks.map((mark) => t(`sampling.mark.${mark ?? 'open'}`)), ...amounts, ...(note ? [note] : [])]
     return `${t('sampling.item', {place: item.place})}: ${cells.join(' / ')}`
@@ -181,7 +181,7 @@ function replaceGeneratedText(paper: WorkingPaperTable, {concluded}: TickSheet, 
 
 /** @throws Refusal conflict: the sample was drawn from a ledger that has been withdrawn */
 async function assertLedgerNotWithdrawn(tx: Tx, {ledgerId}: SampleExamination['sample']): Promise<void> {
-  const why = ledgerId && whyUntestable(await ledgers.locked(tx, ledgerId, null))
+  const why = ledgerId && getLedgerUntestableReason(await ledgers.locked(tx, ledgerId, null))
   if (why) throw conflict(why)
 }
 
@@ -229,7 +229,7 @@ export async function concludeTickSheet(tx: Tx, ref: SheetRef, version: number) 
   }
   const {changes, hasRemnants} = replaceGeneratedText(paper, sheet, texts)
   const stored = replaceTickSheet(paper, sheet.key, {...sheet, concluded: {...texts, sha256: hashTickSheet(sheet)}})
-  workingPapers.tell(tx, paper, 'concluded', await updatePaperAsDraft(tx, paper, {...changes, ...stored}))
+  workingPapers.tell(tx, paper, 'concluded', await updateWorkingPaperAsDraft(tx, paper, {...changes, ...stored}))
   return {hasRemnants}
 }
 
@@ -240,7 +240,7 @@ export async function concludeTickSheet(tx: Tx, ref: SheetRef, version: number) 
 export async function removeTickSheet(tx: Tx, ref: SheetRef, reason: string, version: number) {
   const {paper, sample, sheet} = await lockTickSheet(tx, ref, version)
   const {changes, hasRemnants} = replaceGeneratedText(paper, sheet, {result: '', conclusion: ''})
-  const payload = await updatePaperAsDraft(tx, paper, {...changes, ...replaceTickSheet(paper, sheet.key, null)})
+  const payload = await updateWorkingPaperAsDraft(tx, paper, {...changes, ...replaceTickSheet(paper, sheet.key, null)})
   const exceptions = sample.items.filter((item) => isSampleException(sheet, item))
   const before = {...payload.before, tickSheet: sheet.title, ...ticksPayload(sheet, exceptions)}
   workingPapers.tell(tx, paper, 'ticks-removed', {...payload, before, reason})

@@ -1,13 +1,13 @@
 // The form fields of a tick sheet: its setup (which checks are made) and the results for each sampled item.
 import type {Problem} from '#lib'
 import {buildTranslatedOptions, field, type Input, rowField} from '#web'
-import {problemAt, requiredLineList} from '#web/fields'
+import {buildFieldError, requiredLineList} from '#web/fields'
 import {samplingCriteriaFields} from './plan.fields.ts'
 import {samplingMeasures} from './statistics.ts'
 import {
   type DrawnSample,
-  getItemTick,
-  type Tick,
+  getSampleItemResult,
+  type SampleItemResult,
   type TickMark,
   type TickSheet,
   type TickSheetItem,
@@ -38,16 +38,16 @@ export function validateTickSheetSetup(
   const isMoved = (check: string, at: number) => checks.includes(check) && checks[at] !== check
   const isRearranged = checks.length !== sheet?.checks.length || sheet.checks.some(isMoved)
   return [
-    ...(checks.length > maxChecks ? [problemAt('checks', 'sampling.problem.checks', {most: maxChecks})] : []),
-    ...(lost && !changedChecks ? [problemAt('changedChecks', 'sampling.problem.lostCheck', {check: lost})] : []),
-    ...(changedChecks === 'reworded' && isRearranged ? [problemAt('checks', 'sampling.problem.rearranged')] : []),
+    ...(checks.length > maxChecks ? [buildFieldError('checks', 'sampling.problem.checks', {most: maxChecks})] : []),
+    ...(lost && !changedChecks ? [buildFieldError('changedChecks', 'sampling.problem.lostCheck', {check: lost})] : []),
+    ...(changedChecks === 'reworded' && isRearranged ? [buildFieldError('checks', 'sampling.problem.rearranged')] : []),
     ...(measure === 'monetary' && lacksBookValue(sample) && !bookValue
-      ? [problemAt('bookValue', 'form.required')]
+      ? [buildFieldError('bookValue', 'form.required')]
       : []),
   ]
 }
 
-export const checkFieldName = (at: number): string => `check${at + 1}`
+export const formatCheckFieldName = (at: number): string => `check${at + 1}`
 
 type Shape = Pick<TickSheet, 'checks' | 'measure'>
 
@@ -55,7 +55,7 @@ type Shape = Pick<TickSheet, 'checks' | 'measure'>
  * Builds the form fields for one sampled item. Each label names the item, so that the label makes sense in the form's
  * error summary.
  */
-export function tickItemFields({checks, measure}: Shape, {place, book}: Pick<TickSheetItem, 'place' | 'book'>) {
+export function buildSampleItemFields({checks, measure}: Shape, {place, book}: Pick<TickSheetItem, 'place' | 'book'>) {
   const labelled = (name: string) => ({label: 'sampling.fieldOfItem', values: {place, name}, optional: true}) as const
   const mark = (check: string) =>
     field.radios(tickMarks, 'sampling.mark', {
@@ -69,7 +69,7 @@ export function tickItemFields({checks, measure}: Shape, {place, book}: Pick<Tic
     })
   const amounts = measure === 'attribute' ? [] : book === null ? ['book', 'audited'] : ['audited']
   return Object.fromEntries<field.Field>([
-    ...checks.map((check, at) => [checkFieldName(at), mark(check)] as const),
+    ...checks.map((check, at) => [formatCheckFieldName(at), mark(check)] as const),
     ...amounts.map((name) => [name, field.money({zero: true}, labelled(name))] as const),
     ['note', field.text(500, labelled('note'))],
     ['rest', field.checkbox(labelled('rest'))],
@@ -80,12 +80,12 @@ export function tickItemFields({checks, measure}: Shape, {place, book}: Pick<Tic
  * Builds the form rows for the sampled items. Without arguments, a row has every possible field, for the API
  * description.
  */
-export function tickItemRows(
+export function buildSampleItemFormRows(
   sheet: Shape = {checks: Array(maxChecks).fill(''), measure: 'monetary'},
   items: readonly TickSheetItem[] = [],
 ) {
   const byKey = new Map(items.map((item) => [String(item.number), item]))
-  const fieldsOf = (key: string) => tickItemFields(sheet, byKey.get(key) ?? {place: 0, book: null})
+  const fieldsOf = (key: string) => buildSampleItemFields(sheet, byKey.get(key) ?? {place: 0, book: null})
   return field.rows({keys: [...byKey.keys()], fieldsOf})
 }
 
@@ -100,19 +100,25 @@ export const pickSubmittedValues = (rows: readonly {key: string}[], body: object
   }))
 
 /** Returns an item's recorded results, keyed by form field name. */
-export function tickFormValues(sheet: TickSheet, item: TickSheetItem): Record<string, string | number | null> {
-  const {marks, ...others} = getItemTick(sheet, item)
-  return {...Object.fromEntries(marks.map((mark, at) => [checkFieldName(at), mark])), ...others}
+export function getSampleItemFormValues(sheet: TickSheet, item: TickSheetItem): Record<string, string | number | null> {
+  const {marks, ...others} = getSampleItemResult(sheet, item)
+  return {...Object.fromEntries(marks.map((mark, at) => [formatCheckFieldName(at), mark])), ...others}
 }
 
 /**
  * Merges validated input into an item's recorded results. `input.rest` marks everything still unanswered as correct.
  */
-export function mergeTickInput(sheet: TickSheet, item: TickSheetItem, input: Record<string, unknown>): Tick {
-  const values = {...tickFormValues(sheet, item), ...input}
-  const {book, audited, note} = values as Omit<Tick, 'marks'>
+export function mergeSampleItemInput(
+  sheet: TickSheet,
+  item: TickSheetItem,
+  input: Record<string, unknown>,
+): SampleItemResult {
+  const values = {...getSampleItemFormValues(sheet, item), ...input}
+  const {book, audited, note} = values as Omit<SampleItemResult, 'marks'>
   return {
-    marks: sheet.checks.map((_, at) => (values[checkFieldName(at)] as TickMark | null) ?? (input.rest ? 'pass' : null)),
+    marks: sheet.checks.map(
+      (_, at) => (values[formatCheckFieldName(at)] as TickMark | null) ?? (input.rest ? 'pass' : null),
+    ),
     book,
     audited: audited ?? (input.rest && sheet.measure === 'monetary' ? (item.book ?? book) : null),
     note,

@@ -4,7 +4,7 @@ import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} 
 import {formatBaht} from '#thai'
 import {confirmButton, type FormModel, rowField} from '#web'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
-import type {EngagementPaperAccess} from '../../fieldwork/paper/read-paper.ts'
+import type {WorkingPaperEditAccess} from '../../fieldwork/paper/read-paper.ts'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {tickSheetPath, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
@@ -16,15 +16,15 @@ import {
   evaluationMessageValues,
   formatExaminationProgress,
   formatSampleItem,
-  sampleItemFacts,
+  listSampleItemDetails,
 } from './conclusion.ts'
-import {loadPaperSamples} from './drawn-sample.ts'
+import {loadWorkingPaperSamples} from './drawn-sample.ts'
 import {evaluateSample, findEvaluationObstacle, type SampleEvaluation} from './evaluation.ts'
-import {tickItemFields} from './tick-sheet.fields.ts'
+import {buildSampleItemFields} from './tick-sheet.fields.ts'
 import {
   findTickSheet,
   getItemBookValue,
-  getItemTick,
+  getSampleItemResult,
   hashTickSheet,
   isItemExamined,
   isSampleException,
@@ -34,7 +34,7 @@ import {
   type TickSheetItem,
 } from './tick-sheet.ts'
 
-type PaperContext = EngagementPaperAccess & {paper: WorkingPaperTable}
+type PaperContext = WorkingPaperEditAccess & {paper: WorkingPaperTable}
 
 const markTones = {pass: 'good', fail: 'danger', na: 'neutral'}
 const verdictTones: Record<string, string> = {open: 'neutral', accept: 'good', material: 'danger'}
@@ -49,7 +49,7 @@ const amountHeadings = ({sheet}: SampleExamination, t: Translate) =>
 
 function itemRow(examination: SampleExamination, item: TickSheetItem, t: Translate) {
   const {sample, sheet} = examination
-  const {marks, audited, note} = getItemTick(sheet, item)
+  const {marks, audited, note} = getSampleItemResult(sheet, item)
   const amounts = [getItemBookValue(sheet, item), audited].map((amount) =>
     amount === null ? null : formatBaht(amount),
   )
@@ -157,8 +157,8 @@ export const groupTickFieldsByItem = (
   items.map((item) => ({
     place: item.place,
     isInFull: item.stratum === null,
-    facts: sampleItemFacts(sample, item),
-    fields: Object.keys(tickItemFields(sheet, item)).map((name, at) => ({
+    facts: listSampleItemDetails(sample, item),
+    fields: Object.keys(buildSampleItemFields(sheet, item)).map((name, at) => ({
       ...form.fields[rowField(name, item.number)],
       label: sheet.checks[at] ?? t(`sampling.field.${name}`),
       optional: name === 'note',
@@ -171,7 +171,7 @@ export async function loadTickSheetSummaries(
   reader: Locale & {ability: Ability},
 ) {
   const {ability, t} = reader
-  return (await loadPaperSamples(db, ability, paper, reader)).flatMap((sample) => {
+  return (await loadWorkingPaperSamples(db, ability, paper, reader)).flatMap((sample) => {
     const sheet = findTickSheet(paper, sample.key)
     if (!sheet && !writes) return []
     return {
@@ -195,7 +195,7 @@ export async function buildTickSheetPrintBlocks(
   paper: WorkingPaperTable,
 ): Promise<DocumentBlock[]> {
   const t = translator('th')
-  return (await loadPaperSamples(db, ability, paper, {lang: 'th', t})).flatMap((sample): DocumentBlock[] => {
+  return (await loadWorkingPaperSamples(db, ability, paper, {lang: 'th', t})).flatMap((sample): DocumentBlock[] => {
     const sheet = findTickSheet(paper, sample.key)
     if (!sheet) return []
     const examination = {sample, sheet}

@@ -12,14 +12,14 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {crumbsToPaper, paperRoute} from '../../fieldwork/paper/paper-route.ts'
-import {assertCanEditPapers, loadPaperWithEngagement} from '../../fieldwork/paper/read-paper.ts'
+import {buildWorkingPaperCrumbs, workingPaperRoute} from '../../fieldwork/paper/paper-route.ts'
+import {assertCanEditWorkingPapers, loadWorkingPaperWithEngagement} from '../../fieldwork/paper/read-paper.ts'
 import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
 import {workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
 import {tickSheetPath, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {formatExaminationProgress} from './conclusion.ts'
-import {loadPaperSamples} from './drawn-sample.ts'
+import {loadWorkingPaperSamples} from './drawn-sample.ts'
 import {defaultSamplingPlan} from './plan.fields.ts'
 import {
   concludeTickSheet,
@@ -28,14 +28,14 @@ import {
   loadTickSheetFinding,
   lockTickSheet,
   removeTickSheet,
-  saveTicks,
+  saveSampleItemResults,
   setUpTickSheet,
 } from './tick-sheet.actions.ts'
 import {
+  buildSampleItemFormRows,
+  getSampleItemFormValues,
   lacksBookValue,
   pickSubmittedValues,
-  tickFormValues,
-  tickItemRows,
   tickSheetSetupFields,
   validateTickSheetSetup,
 } from './tick-sheet.fields.ts'
@@ -43,20 +43,20 @@ import {groupTickFieldsByItem, tickSheetPage} from './tick-sheet.page.ts'
 import {findTickSheet, isItemExamined} from './tick-sheet.ts'
 import {writeTickSheetWorkbook} from './tick-workbook.ts'
 
-const sheetRoute = `${paperRoute}/ticks/:sampleId`
+const sheetRoute = `${workingPaperRoute}/ticks/:sampleId`
 const itemsOnPage = 10
 
 type LoadedSample = Awaited<ReturnType<typeof loadSample>>
 
 const above = (read: LoadedSample, t: Translate) => [
-  ...crumbsToPaper(read, t),
+  ...buildWorkingPaperCrumbs(read, t),
   ...(read.sheet ? [{label: t('sampling.sheet'), href: read.path}] : []),
 ]
 
 /** The options shared by all forms that change a tick sheet. */
 const editFormOptions = (name: string) => ({
   path: `${sheetRoute}/${name}`,
-  requireOpen: assertCanEditPapers,
+  requireOpen: assertCanEditWorkingPapers,
   version: ({paper}: LoadedSample) => paper.version,
   lead: ({paper}: LoadedSample, t: Translate) => ({signed: paper.state === 'draft' ? '' : t('sampling.signed')}),
 })
@@ -86,12 +86,15 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
   form('items', {
     ...editFormOptions('items'),
     load: (ctx: Ctx) => loadItems(ctx, deps),
-    fields: {items: tickItemRows()},
-    adapt: ({sheet, items}) => ({items: tickItemRows(sheet, items)}),
+    fields: {items: buildSampleItemFormRows()},
+    adapt: ({sheet, items}) => ({items: buildSampleItemFormRows(sheet, items)}),
     values: ({sheet, items}) =>
       Object.fromEntries(
         items.flatMap((item) =>
-          Object.entries(tickFormValues(sheet, item)).map(([name, value]) => [rowField(name, item.number), value]),
+          Object.entries(getSampleItemFormValues(sheet, item)).map(([name, value]) => [
+            rowField(name, item.number),
+            value,
+          ]),
         ),
       ),
     page: ({next}, t) => (next ? {verb: t('sampling.form.items.next')} : {}),
@@ -108,7 +111,7 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
       }
     },
     run: async (tx, {ref}, {items}, {version, ctx}) =>
-      saveTicks(tx, await lockTickSheet(tx, ref, version), pickSubmittedValues(items, ctx.state.body)),
+      saveSampleItemResults(tx, await lockTickSheet(tx, ref, version), pickSubmittedValues(items, ctx.state.body)),
     redirect: (_, {path, next}) => (next ? `${path}/items?from=${next.place}` : path),
     flash: (changed) => ({key: 'sampling.saved', values: {changed}}),
   })
@@ -118,7 +121,7 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
     check(_, read, ctx) {
       // Check the edit permission now. The uploaded workbook is stored for the import preview before the import action
       // runs its own permission check.
-      assertCanEditPapers(read, ctx)
+      assertCanEditWorkingPapers(read, ctx)
       return []
     },
     ...buildImportFormOptions(deps, 'ticks', ({ref}: {ref: ImportParameters}) => ref),
@@ -146,10 +149,10 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
 }
 
 async function loadSample(ctx: Ctx, deps: Deps, lang = ctx.state.lang) {
-  const file = await loadPaperWithEngagement(ctx, deps)
+  const file = await loadWorkingPaperWithEngagement(ctx, deps)
   const {paper} = file
   const key = String(ctx.params.sampleId)
-  const samples = await loadPaperSamples(deps.db, ctx.state.caller.ability, paper, {lang, t: translator(lang)})
+  const samples = await loadWorkingPaperSamples(deps.db, ctx.state.caller.ability, paper, {lang, t: translator(lang)})
   const sample = orNotFound(samples.find((each) => each.key === key))
   const ref = {engagementId: paper.engagementId, paperId: paper.id, key}
   return {...file, samples, sample, sheet: findTickSheet(paper, key), ref, path: tickSheetPath(paper, key)}
@@ -184,7 +187,7 @@ async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
   const page = tickSheetPage(read, await loadTickSheetFinding(deps.db, ctx.state.caller.ability, read.sheet), t)
   show(ctx, deps, 'audit/sampling/sheet', {
     ...page,
-    crumbs: [...crumbsToPaper(read, t), {label: page.title, href: null}],
+    crumbs: [...buildWorkingPaperCrumbs(read, t), {label: page.title, href: null}],
   })
 }
 

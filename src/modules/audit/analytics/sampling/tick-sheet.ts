@@ -12,7 +12,12 @@ export type TickMark = (typeof tickMarks)[number]
  * The test results for one sampled item. `marks` follow the order of the sheet's checks. `book` is the book value,
  * entered only if the sample has no amount. Amounts are unsigned satang.
  */
-export type Tick = {marks: (TickMark | null)[]; book: number | null; audited: number | null; note: string | null}
+export type SampleItemResult = {
+  marks: (TickMark | null)[]
+  book: number | null
+  audited: number | null
+  note: string | null
+}
 
 export type TickSheet = {
   /** Identifies the sample: `workingPaperSampleKey`, or the id of the ledger test result that drew the sample. */
@@ -25,14 +30,14 @@ export type TickSheet = {
   /** The book value of the population, entered by the auditor if the sample has no amounts. */
   bookValue: number | null
   /** The test results, keyed by the item's number in the population. */
-  ticks: Record<number, Tick>
+  ticks: Record<number, SampleItemResult>
   /** The texts written into the working paper when the sheet was concluded, and the sheet's hash at that time. */
   concluded: {result: string; conclusion: string; sha256: string} | null
   finding: {id: string; sha256: string} | null
 }
 
 /** The key of a sample that was drawn in the working paper itself, not from a ledger. */
-export const ownSampleKey = 'own'
+export const workingPaperSampleKey = 'own'
 
 export type TickSheetItem = {
   /** The item's position in the sample, starting at 1. */
@@ -97,11 +102,11 @@ export const isTickSheetConcluded = (sheet: TickSheet): boolean => sheet.conclud
 export const isSheetConclusionOutdated = (sheet: TickSheet): boolean =>
   sheet.concluded !== null && !isTickSheetConcluded(sheet)
 
-export const getItemTick = ({ticks, checks}: TickSheet, {number}: TickSheetItem): Tick =>
+export const getSampleItemResult = ({ticks, checks}: TickSheet, {number}: TickSheetItem): SampleItemResult =>
   ticks[number] ?? {marks: checks.map(() => null), book: null, audited: null, note: null}
 
 export const getItemBookValue = (sheet: TickSheet, item: TickSheetItem): number | null =>
-  item.book ?? getItemTick(sheet, item).book
+  item.book ?? getSampleItemResult(sheet, item).book
 
 /**
  * Calculates an item's error: the book amount minus the audited amount. Returns null while either amount is missing.
@@ -109,15 +114,15 @@ export const getItemBookValue = (sheet: TickSheet, item: TickSheetItem): number 
 export function calculateItemError(sheet: TickSheet, item: TickSheetItem): number | null {
   if (sheet.measure === 'attribute') return 0
   const book = getItemBookValue(sheet, item)
-  const {audited} = getItemTick(sheet, item)
+  const {audited} = getSampleItemResult(sheet, item)
   return book === null || audited === null ? null : book - audited
 }
 
 export const isItemExamined = (sheet: TickSheet, item: TickSheetItem): boolean =>
-  !getItemTick(sheet, item).marks.includes(null) && calculateItemError(sheet, item) !== null
+  !getSampleItemResult(sheet, item).marks.includes(null) && calculateItemError(sheet, item) !== null
 
 export const hasFailedCheck = (sheet: TickSheet, item: TickSheetItem): boolean =>
-  getItemTick(sheet, item).marks.includes('fail')
+  getSampleItemResult(sheet, item).marks.includes('fail')
 
 export const isSampleException = (sheet: TickSheet, item: TickSheetItem): boolean =>
   hasFailedCheck(sheet, item) || Boolean(calculateItemError(sheet, item))

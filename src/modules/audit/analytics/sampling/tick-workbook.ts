@@ -11,12 +11,12 @@ import {optionalText} from '#web/fields'
 import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
 import {visibleWorkingPaper} from '../../fieldwork/paper/working-paper.store.ts'
 import {tickSheetPath} from '../../fieldwork/paper/working-paper.ts'
-import {lockTickSheet, saveTicks} from './tick-sheet.actions.ts'
-import {checkFieldName, tickFormValues, tickItemFields} from './tick-sheet.fields.ts'
+import {lockTickSheet, saveSampleItemResults} from './tick-sheet.actions.ts'
+import {buildSampleItemFields, formatCheckFieldName, getSampleItemFormValues} from './tick-sheet.fields.ts'
 import {
   findTickSheet,
   getItemBookValue,
-  getItemTick,
+  getSampleItemResult,
   type SampleExamination,
   type TickMark,
   type TickSheet,
@@ -47,7 +47,7 @@ const column = (name: string, kind: Column['kind']): Column => ({
 const inputColumns = ({checks, measure}: TickSheet): Column[] => [
   ...checks.map((check, at): Column => {
     const heading = `${t('sampling.check', {number: at + 1})} ${check}`
-    return {field: checkFieldName(at), heading, kind: 'any'}
+    return {field: formatCheckFieldName(at), heading, kind: 'any'}
   }),
   ...(measure === 'monetary' ? [column('book', 'money'), column('audited', 'money')] : []),
   column('note', 'any'),
@@ -71,7 +71,7 @@ const omitEmptyValues = (values: object) =>
 export function writeTickSheetWorkbook(paperId: string, {sample, sheet}: SampleExamination): Promise<Uint8Array> {
   const inputs = inputColumns(sheet).map(({heading}) => heading)
   const rows = sample.items.map((item) => {
-    const tick = getItemTick(sheet, item)
+    const tick = getSampleItemResult(sheet, item)
     const amounts = sheet.measure === 'monetary' ? [getItemBookValue(sheet, item), tick.audited] : []
     return [
       item.place,
@@ -104,8 +104,8 @@ export function writeTickSheetWorkbook(paperId: string, {sample, sheet}: SampleE
  * @throws Refusal invalid
  */
 function readRow(sheet: TickSheet, item: TickSheetItem, values: TableRow['values']) {
-  const checks = Object.fromEntries(sheet.checks.map((_, at) => [checkFieldName(at), markInCell]))
-  return omitEmptyValues(parseFields({...tickItemFields(sheet, item), ...checks}, values))
+  const checks = Object.fromEntries(sheet.checks.map((_, at) => [formatCheckFieldName(at), markInCell]))
+  return omitEmptyValues(parseFields({...buildSampleItemFields(sheet, item), ...checks}, values))
 }
 
 /**
@@ -113,7 +113,11 @@ function readRow(sheet: TickSheet, item: TickSheetItem, values: TableRow['values
  * the stored value.
  * @throws Refusal not-found, forbidden
  */
-export async function tickSheetIntake({db}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
+export async function createTickSheetImportHandler(
+  {db}: Deps,
+  {ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler> {
   const {engagementId = '', paperId = '', key = ''} = about
   const paper = await visibleWorkingPaper(db, ability, engagementId, paperId)
   const current = paper && findTickSheet(paper, key)
@@ -137,15 +141,15 @@ export async function tickSheetIntake({db}: Deps, {ability}: Caller, about: Impo
         if (!item) throw invalidField('code', 'sampling.problem.otherRow')
         unseen.delete(code)
         const input = readRow(sheet, item, values)
-        const stored = omitEmptyValues(tickFormValues(sheet, item))
+        const stored = omitEmptyValues(getSampleItemFormValues(sheet, item))
         const overwrites = Object.keys(input).find((name) => name in stored && stored[name] !== input[name])
         // An old file must not overwrite results that were recorded after it was exported.
-        if (overwrites && exported !== digest(getItemTick(sheet, item)))
+        if (overwrites && exported !== digest(getSampleItemResult(sheet, item)))
           throw invalidField(overwrites, 'sampling.problem.changedSince')
         if (Object.keys(input).every((name) => stored[name] === input[name])) return {known: true}
         return {data: {...input, key: String(item.number)}}
       })
-      const changed = await saveTicks(tx, locked, rows)
+      const changed = await saveSampleItemResults(tx, locked, rows)
       return {location: tickSheetPath(paper, key), flash: {key: 'sampling.saved', values: {changed}}}
     },
   }

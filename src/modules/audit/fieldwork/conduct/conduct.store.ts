@@ -6,8 +6,12 @@ import {pluckIds} from '#lib'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {latestResponseSubquery} from '../../follow-up/finding/answer/answer.store.ts'
 import {followUpNotWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {auditUnits, loadAuditorBatchAsOf, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
-import {type FactsAtReport, isReportedOnPaper, readFactsAtReport} from '../engagement/at-report.ts'
+import {listOpenAuditUnits, loadAuditorBatchAsOf, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
+import {
+  isReportedOnPaper,
+  parseReportComplianceSnapshot,
+  type ReportComplianceSnapshot,
+} from '../engagement/at-report.ts'
 
 /** Loads all charters that were ever approved, and the dates of their reviews. */
 function loadChartersAndReviews(db: Reader, unitId: string) {
@@ -86,17 +90,17 @@ function loadPlanningRecords(db: Reader, unitId: string, since: Day) {
   })
 }
 
-export type ConductRows = Awaited<ReturnType<typeof loadConductRows>>
-export type ConductEngagementRow = Awaited<ReturnType<typeof engagementsSince>>[number]
-export type ConductFindingRow = Awaited<ReturnType<typeof findingsSince>>[number]
+export type AuditUnitWorkRecords = Awaited<ReturnType<typeof loadAuditUnitWorkRecords>>
+export type EngagementForQualityReview = Awaited<ReturnType<typeof engagementsSince>>[number]
+export type FindingForQualityReview = Awaited<ReturnType<typeof findingsSince>>[number]
 
 const maxAuditors = 200
 
 /** Loads an audit unit's work records from the date `since`, and the auditors who serve on `day`. */
-export async function loadConductRows(db: Reader, unitId: string, since: Day, day: Day) {
+export async function loadAuditUnitWorkRecords(db: Reader, unitId: string, since: Day, day: Day) {
   const {charters, plans, looks, units, ...rows} = await awaitAll({
     ...loadAuditorsAndRecords(db, unitId, day),
-    units: auditUnits(db),
+    units: listOpenAuditUnits(db),
     confirmations: db
       .selectFrom('independenceConfirmation')
       .select(['id', 'confirmedOn'])
@@ -200,15 +204,15 @@ async function engagementsSince(db: Reader, unitId: string, since: Day) {
 }
 
 /** A cache of parsed `atReport` snapshots, keyed by their JSON. Most reports have identical snapshots. */
-const snapshotCache = new Map<string, FactsAtReport>()
+const snapshotCache = new Map<string, ReportComplianceSnapshot>()
 
-function parseReportSnapshot(text: string | null): FactsAtReport | null {
+function parseReportSnapshot(text: string | null): ReportComplianceSnapshot | null {
   if (text === null) return null
   const known = snapshotCache.get(text)
   if (known) return known
   // A report recorded from paper has no data on how the audit work was done.
   if (isReportedOnPaper({atReport: text})) return null
-  const report = readFactsAtReport(text) as FactsAtReport
+  const report = parseReportComplianceSnapshot(text) as ReportComplianceSnapshot
   if (snapshotCache.size < 1000) snapshotCache.set(text, report)
   return report
 }

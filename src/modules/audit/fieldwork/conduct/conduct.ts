@@ -1,13 +1,13 @@
 // Reconstructs from an audit unit's records how the unit worked as of a given date. Quality assessments use the result.
 import type {Day} from '#thai'
 import {findingStatusOnDate} from '../../follow-up/finding/rule-subject/rule-subject.store.ts'
-import type {FactsAtReport} from '../engagement/at-report.ts'
-import type {ConductEngagementRow, ConductFindingRow, ConductRows} from './conduct.store.ts'
+import type {ReportComplianceSnapshot} from '../engagement/at-report.ts'
+import type {AuditUnitWorkRecords, EngagementForQualityReview, FindingForQualityReview} from './conduct.store.ts'
 
 /** An engagement with the compliance facts that were frozen when its report was submitted. */
-type ReportedEngagement = ConductEngagementRow & {report: FactsAtReport}
+type ReportedEngagement = EngagementForQualityReview & {report: ReportComplianceSnapshot}
 
-type FindingWithStatus = ConductFindingRow & {
+type FindingWithStatus = FindingForQualityReview & {
   dueThen: Day | null
   /** The latest date on which an auditor followed up the finding. */
   lookedOn: Day | null
@@ -20,13 +20,13 @@ type FindingWithStatus = ConductFindingRow & {
  * was submitted in the period, `begun` those whose fieldwork began, and `issued` the unit's own findings sent to
  * agencies. `open` lists its findings of any age that were still open on `day`.
  */
-export type AuditUnitConduct = Omit<ConductRows, 'engagements' | 'findings' | 'looks'> & {
+export type AuditUnitWorkSummary = Omit<AuditUnitWorkRecords, 'engagements' | 'findings' | 'looks'> & {
   day: Day
   from: Day
   reported: ReportedEngagement[]
-  begun: ConductEngagementRow[]
+  begun: EngagementForQualityReview[]
   /** Assurance engagements whose fieldwork had ended by `day`, but whose report had not been submitted. */
-  unreported: ConductEngagementRow[]
+  unreported: EngagementForQualityReview[]
   /** The ids of the plan items whose report had been submitted by `day`, even before the period. */
   carriedOut: ReadonlySet<string>
   issued: FindingWithStatus[]
@@ -34,20 +34,20 @@ export type AuditUnitConduct = Omit<ConductRows, 'engagements' | 'findings' | 'l
   /** The unit's own findings that were closed in the period. */
   ended: FindingWithStatus[]
   /** Findings that were noted as serious in the period, whether issued or not. */
-  serious: ConductFindingRow[]
+  serious: FindingForQualityReview[]
   /** Findings of other bodies: the State Audit Office, the ministry. */
   others: FindingWithStatus[]
 }
 
-export type {ConductRows}
+export type {AuditUnitWorkRecords}
 
 const consulting = 'consulting'
 
-export function buildAuditUnitConduct(
-  {engagements, findings, looks, ...rows}: ConductRows,
+export function buildAuditUnitWorkSummary(
+  {engagements, findings, looks, ...rows}: AuditUnitWorkRecords,
   from: Day,
   day: Day,
-): AuditUnitConduct {
+): AuditUnitWorkSummary {
   const within = (on: Day | null): on is Day => on !== null && from <= on && on <= day
   const alive = engagements.filter(
     ({kind, cancelledOn}) => kind !== consulting && (cancelledOn === null || cancelledOn > day),
@@ -79,7 +79,7 @@ export function buildAuditUnitConduct(
 }
 
 function withStatusOn(
-  finding: ConductFindingRow,
+  finding: FindingForQualityReview,
   followUps: Parameters<typeof findingStatusOnDate>[1],
   day: Day,
 ): FindingWithStatus {

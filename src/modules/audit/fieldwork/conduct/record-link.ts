@@ -15,7 +15,7 @@ type Named = {id: string; name: string}
 type OfYear = {id: string; fiscalYear: number}
 
 /** For each type of record, the fields needed to label it and link to it. */
-export type ConductRecords = {
+export type QualityEvidenceRecords = {
   engagement: Titled
   finding: Titled
   auditor: Named
@@ -31,7 +31,9 @@ export type ConductRecords = {
 
 export type RecordLink = {label: string; href: string}
 
-export const conductRecordLinks: {[K in keyof ConductRecords]: (row: ConductRecords[K], t: Translate) => RecordLink} = {
+export const qualityEvidenceLinkBuilders: {
+  [K in keyof QualityEvidenceRecords]: (row: QualityEvidenceRecords[K], t: Translate) => RecordLink
+} = {
   engagement: ({id, title}) => ({label: title, href: engagementPath(id)}),
   finding: ({id, title}) => ({label: title, href: findingPath(id)}),
   auditor: ({id, name}) => ({label: name, href: auditorPath(id)}),

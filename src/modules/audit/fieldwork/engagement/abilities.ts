@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {proposerActions} from '#services/approvals'
+import {approvalSubmitterPermissions} from '#services/approvals'
 import {exportHitsJob, exportRankingJob} from '../../analytics/analysis/analysis.ts'
 import {exportFindingsJob} from '../../follow-up/finding/board/board.ts'
 
@@ -47,7 +47,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
     allow(['lead', 'propose'], 'Engagement', headed)
     allow(['issue', 'extend'], 'Finding', headed)
     allow('propose', 'AnnualAuditReport', headed)
-    allow(proposerActions, 'Decision', {...headed, matter: {$in: matters}})
+    allow(approvalSubmitterPermissions, 'Decision', {...headed, matter: {$in: matters}})
   }
   if (has('peer-reviewer')) {
     const reviewedIds = units('peer-reviewer')

@@ -4,7 +4,7 @@
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
-import {countAuditorsWithinLookBack, countUndisclosedImpairments, type Impairment} from '../team/impairment.ts'
+import {countAuditorsInCoolingOff, countUndisclosedImpairments, type Impairment} from '../team/impairment.ts'
 import type {EngagementTable, WorkingPaperTable} from './tables.ts'
 
 const atReportSchema = z.object({
@@ -16,18 +16,18 @@ const atReportSchema = z.object({
   hasScope: z.boolean(),
   hasConclusion: z.boolean(),
 })
-export type FactsAtReport = z.infer<typeof atReportSchema>
+export type ReportComplianceSnapshot = z.infer<typeof atReportSchema>
 
 /**
  * Parses the JSON snapshot of compliance data that was saved when an engagement's report was submitted. All fields are
  * optional, because only some are known for a report that was issued on paper and entered later.
  */
-export const readFactsAtReport = frozenJsonReader(
+export const parseReportComplianceSnapshot = frozenJsonReader(
   'facts at report',
   atReportSchema.partial().extend({onPaper: z.boolean().optional()}),
 )
 
-export type FactsAtReportInput = {
+export type ReportComplianceInput = {
   engagement: Pick<EngagementTable, 'scope' | 'conclusion' | 'answer'>
   objectives: number
   papers: readonly Pick<WorkingPaperTable, 'state' | 'preparerId' | 'reviewerId'>[]
@@ -46,48 +46,48 @@ export type FactsAtReportInput = {
  * independence is counted only if it is serious enough to bar the auditor from the work. For a consulting engagement,
  * the advice takes the place of the conclusion.
  */
-export const calculateFactsAtReport = ({
+export const buildReportComplianceSnapshot = ({
   engagement,
   objectives,
   papers,
   impairments,
   disclosed,
-}: FactsAtReportInput): FactsAtReport => ({
+}: ReportComplianceInput): ReportComplianceSnapshot => ({
   workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length,
   workingPapersSelfReviewed: disclosed ? 0 : papers.filter(isSelfReviewed).length,
-  auditorsWithinLookBack: countAuditorsWithinLookBack({impairments}),
+  auditorsWithinLookBack: countAuditorsInCoolingOff({impairments}),
   impairmentsUndisclosed: countUndisclosedImpairments({impairments}),
   hasObjectives: objectives > 0,
   hasScope: (engagement.scope ?? '') !== '',
   hasConclusion: (engagement.conclusion ?? engagement.answer ?? '') !== '',
 })
 
-export const isSelfReviewed = ({preparerId, reviewerId}: FactsAtReportInput['papers'][number]): boolean =>
+export const isSelfReviewed = ({preparerId, reviewerId}: ReportComplianceInput['papers'][number]): boolean =>
   reviewerId !== null && reviewerId === preparerId
 
 /**
  * Calculates the compliance facts for a report recorded from paper. Only facts about the team, and about any working
  * papers entered in Mukda, are known.
  */
-export const calculatePaperReportFacts = ({
+export const buildOnPaperReportSnapshot = ({
   papers,
   impairments,
-}: Pick<FactsAtReportInput, 'papers' | 'impairments'>) => ({
+}: Pick<ReportComplianceInput, 'papers' | 'impairments'>) => ({
   onPaper: true,
-  auditorsWithinLookBack: countAuditorsWithinLookBack({impairments}),
+  auditorsWithinLookBack: countAuditorsInCoolingOff({impairments}),
   impairmentsUndisclosed: countUndisclosedImpairments({impairments}),
   ...(papers.length > 0 && {workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length}),
 })
 
 export const isReportedOnPaper = ({atReport}: Pick<EngagementTable, 'atReport'>): boolean =>
-  readFactsAtReport(atReport ?? '{}').onPaper === true
+  parseReportComplianceSnapshot(atReport ?? '{}').onPaper === true
 
 /** Returns the compliance facts frozen with the report, or null if the report had not been submitted by `day`. */
-export function readAtReport(
+export function getReportSnapshotAsOf(
   {reportSubmittedOn, atReport}: Pick<EngagementTable, 'reportSubmittedOn' | 'atReport'>,
   day: Day,
-): Partial<FactsAtReport> | null {
+): Partial<ReportComplianceSnapshot> | null {
   if (atReport === null || reportSubmittedOn === null || reportSubmittedOn > day) return null
-  const {onPaper: _, ...facts} = readFactsAtReport(atReport)
+  const {onPaper: _, ...facts} = parseReportComplianceSnapshot(atReport)
   return facts
 }

@@ -8,7 +8,7 @@ import {visibleEngagement} from './engagement.store.ts'
  * Builds the subject fields of an audit event, so that a change to one of an engagement's documents appears in the
  * engagement's history.
  */
-export const engagementRecord = ({id, unitId}: {id: string; unitId: string}) => ({
+export const buildEngagementEventSubject = ({id, unitId}: {id: string; unitId: string}) => ({
   subject: 'Engagement',
   subjectId: id,
   unitId,

@@ -1,7 +1,7 @@
 // Queries for completed engagements, used in quality assessments of an audit unit.
 import type {Reader} from '#core'
 import type {Day} from '#thai'
-import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
+import {engagementAgencyColumns, withAgencyName} from '../../agency.store.ts'
 import type {EngagementTable} from './tables.ts'
 
 const columns = [
@@ -42,7 +42,7 @@ const withAgencies = (db: Reader) =>
 type Row = Awaited<ReturnType<ReturnType<typeof withAgencies>['executeTakeFirstOrThrow']>>
 
 const toCompletedEngagement = (row: Row): CompletedEngagement => {
-  const {reportDecidedOn, closedOn, agencyClosedOn: _, ...rest} = withAgency(row)
+  const {reportDecidedOn, closedOn, agencyClosedOn: _, ...rest} = withAgencyName(row)
   return {...rest, completedOn: reportDecidedOn ?? closedOn}
 }
 

@@ -8,13 +8,13 @@ import {conflict, invalid} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {recordProgrammeSigner} from '../../from-paper/signer.actions.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
-import {findStepDistribution} from '../report/distribution.ts'
+import {findAutomaticDistributionEntry} from '../report/distribution.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {distributions, listDistributions} from '../report/report.store.ts'
 import {engagementMembers, listTeamMemberships} from '../team/team.store.ts'
@@ -46,7 +46,7 @@ export async function loadEngagementCorrectionValues(db: Reader, row: Engagement
     // If the start of fieldwork was entered later from a paper document, this form does not offer its date. The
     // 'recorded from paper' entry shows the same date, so the date is corrected there.
     startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
-    draftLetter: findStepDistribution(sent, 'draft-report')?.letter ?? null,
+    draftLetter: findAutomaticDistributionEntry(sent, 'draft-report')?.letter ?? null,
   }
   const names = (Object.keys(engagementCorrectionFields) as (keyof EngagementCorrectionInput)[]).filter(
     (name) => all[name.startsWith('special') ? 'specialReason' : name] !== null,
@@ -64,14 +64,14 @@ function validateStepDates(row: EngagementTable, next: EngagementTable, today: D
   return Object.values(dateColumnByState).flatMap((name) => {
     const day = next[name]
     if (day === null || day === row[name]) return []
-    if (day > today) return problemAt(name, 'audit.problem.notYet')
+    if (day > today) return buildFieldError(name, 'audit.problem.notYet')
     if (name === 'programmeApprovedOn') return []
     const at = orderedDays.indexOf(name)
     const days = orderedDays.map((each) => next[each] ?? day)
     const earlier = days.slice(0, at).findLast((each) => each > day)
-    if (earlier) return problemAt(name, 'engagement.problem.beforeLastStep', {day: earlier})
+    if (earlier) return buildFieldError(name, 'engagement.problem.beforeLastStep', {day: earlier})
     const later = days.slice(at).find((each) => each < day)
-    return later ? problemAt(name, 'auditPaper.problem.afterNext', {day: later}) : []
+    return later ? buildFieldError(name, 'auditPaper.problem.afterNext', {day: later}) : []
   })
 }
 
@@ -85,8 +85,9 @@ function validateResponseDates(
   if (draftIssuedOn === null || responseDueOn === null) return []
   const problems: Problem[] = []
   const [day] = issued.flatMap((each) => [each.respondedOn ?? today, each.lastFollowedUpOn ?? today]).sort()
-  if (day && day < draftIssuedOn) problems.push(problemAt('draftIssuedOn', 'auditPaper.problem.afterNext', {day}))
-  if (responseDueOn < draftIssuedOn) problems.push(problemAt('responseDueOn', 'engagement.problem.dueBeforeIssue'))
+  if (day && day < draftIssuedOn) problems.push(buildFieldError('draftIssuedOn', 'auditPaper.problem.afterNext', {day}))
+  if (responseDueOn < draftIssuedOn)
+    problems.push(buildFieldError('responseDueOn', 'engagement.problem.dueBeforeIssue'))
   // The agency has relied on the response due date, so the date cannot be brought forward into the past while a
   // response is pending.
   else if (
@@ -94,7 +95,7 @@ function validateResponseDates(
     responseDueOn < today &&
     issued.some(({state}) => state === 'issued')
   )
-    problems.push(problemAt('responseDueOn', 'auditCorrection.problem.answerTime'))
+    problems.push(buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime'))
   return problems
 }
 
@@ -140,7 +141,7 @@ export const engagementCorrection = engagements.correction({
       ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && auditNoticeLetter],
       ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],
     ] as const) {
-      const entry = findStepDistribution(sent, paper)
+      const entry = findAutomaticDistributionEntry(sent, paper)
       if (!entry || !letter || !sentOn) continue
       const isChanged = hasChangedFields(entry, {letter, sentOn})
       if (isChanged) await distributions.update(tx, entry, {letter, sentOn})

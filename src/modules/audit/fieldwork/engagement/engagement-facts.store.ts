@@ -10,7 +10,7 @@ import {listEngagementReferrals} from '../../follow-up/referral/referral.store.t
 import type {Referral} from '../../follow-up/referral/referral.ts'
 import {loadAuditorsLastDays} from '../team/departure.store.ts'
 import {listImpairments} from '../team/impairment.store.ts'
-import {calculateFactsAtReport, type FactsAtReport, readAtReport} from './at-report.ts'
+import {buildReportComplianceSnapshot, getReportSnapshotAsOf, type ReportComplianceSnapshot} from './at-report.ts'
 import type {SeriousFinding} from './serious-finding.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -22,7 +22,7 @@ export type EngagementFacts = {
   serious: SeriousFinding[]
   referrals: Referral[]
   /** The facts frozen when the report was submitted, or the current facts if it has not been submitted. */
-  atReport: Partial<FactsAtReport> | undefined
+  atReport: Partial<ReportComplianceSnapshot> | undefined
 }
 
 type EngagementRow = EngagementTable & {agencyName: string}
@@ -39,7 +39,7 @@ export async function loadEngagementFacts(db: Reader, which: RecordBatch, at: As
   const ids = pluckIds(rows)
   const serious = await seriousFindings(db, ids)
   const referrals = Map.groupBy(await listEngagementReferrals(db, ids), ({engagementId}) => engagementId)
-  const counts = new Map(rows.map((row) => [row.id, readAtReport(row, at.day) ?? undefined]))
+  const counts = new Map(rows.map((row) => [row.id, getReportSnapshotAsOf(row, at.day) ?? undefined]))
   const notReported = rows.filter(({id}) => !counts.get(id))
   // A cancelled engagement keeps the team that it had when it was cancelled.
   for (const [day, group] of Map.groupBy(notReported, (row) => cancellationBy(row, at.day) ?? at.day)) {
@@ -149,7 +149,7 @@ async function calculateCurrentFacts(
   db: Reader,
   rows: readonly EngagementRow[],
   day: Day,
-): Promise<(row: EngagementRow) => FactsAtReport | undefined> {
+): Promise<(row: EngagementRow) => ReportComplianceSnapshot | undefined> {
   const ids = pluckIds(rows)
   if (ids.length === 0) return () => undefined
   const of = <T extends {engagementId: string}>(found: readonly T[]) =>
@@ -158,14 +158,14 @@ async function calculateCurrentFacts(
   const objectives = of(await objectivesIn(db, ids))
   const disclosures = of(await disclosuresIn(db, ids))
   const team = of(await membersOn(db, ids, day))
-  const counts = new Map<string, FactsAtReport>()
+  const counts = new Map<string, ReportComplianceSnapshot>()
   for (const engagement of rows) {
     const {id} = engagement
     const neverStarted = engagement.startedOn === null && cancellationBy(engagement, day) !== null
     const officials = neverStarted ? [] : (team.get(id) ?? []).map(({officialId}) => officialId)
     const impairments = await listImpairments(db, engagement, officials, day)
     const counted = {engagement, impairments, papers: papers.get(id) ?? [], objectives: objectives.get(id)?.length ?? 0}
-    counts.set(id, calculateFactsAtReport({...counted, disclosed: disclosures.has(id)}))
+    counts.set(id, buildReportComplianceSnapshot({...counted, disclosed: disclosures.has(id)}))
   }
   return ({id}) => counts.get(id)
 }

@@ -1,6 +1,6 @@
 import type {Subject} from '#core/rules'
 
-export const engagementFactsSubject: Subject = {
+export const engagementComplianceSchema: Subject = {
   name: 'engagement',
   label: {th: 'งานตรวจสอบ', en: 'audit engagement'},
   facts: {

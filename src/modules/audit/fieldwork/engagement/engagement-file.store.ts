@@ -2,20 +2,23 @@
 
 import {sql} from 'kysely'
 import type {Reader} from '#core'
-import {formerOfficialNames} from '#modules/personnel'
+import {loadFormerOfficialNames} from '#modules/personnel'
 import {fullName} from '#thai'
 import {responseSummaryColumns} from '../../follow-up/finding/answer/answer.store.ts'
 import type {FindingResponseSummary} from '../../follow-up/finding/answer/answer.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {AuditProcedureTable, SignOffTable, WorkingPaperTable} from './tables.ts'
 
-export type WorkingPaperInFile = Pick<
+export type EngagementWorkingPaper = Pick<
   WorkingPaperTable,
   'id' | 'reference' | 'title' | 'state' | 'procedureId' | 'preparerId' | 'reviewerId' | 'version'
 > & {openNotes: number}
 
 /** Lists an engagement's working papers in order of reference, each with its number of open review notes. */
-export async function selectEngagementPapers(db: Reader, engagementId: string): Promise<WorkingPaperInFile[]> {
+export async function selectEngagementWorkingPapers(
+  db: Reader,
+  engagementId: string,
+): Promise<EngagementWorkingPaper[]> {
   const rows = await db
     .selectFrom('workingPaper')
     .select(['id', 'reference', 'title', 'state', 'procedureId', 'preparerId', 'reviewerId', 'version'])
@@ -123,7 +126,7 @@ export async function selectEngagementDetails(
     )}
     order by 2`.execute(db)
   const renamed = rows.flatMap(({renamedId}) => renamedId ?? [])
-  const former = doneOn ? await formerOfficialNames(db, renamed, doneOn) : null
+  const former = doneOn ? await loadFormerOfficialNames(db, renamed, doneOn) : null
   return rows.map(({title, firstName, surname, renamedId, whoName, ...row}) => ({
     ...row,
     whoName:

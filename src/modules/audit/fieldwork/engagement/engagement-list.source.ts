@@ -14,7 +14,7 @@ import {engagementStates, engagementsPageSize} from './engagements.page.ts'
 
 type Row = ListedEngagement & {carriedFrom?: number}
 
-export async function engagementsSource(
+export async function buildEngagementListSource(
   db: Reader,
   {ability, t}: PageReader,
   unitIds: readonly string[],

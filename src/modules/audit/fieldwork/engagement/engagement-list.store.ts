@@ -15,7 +15,7 @@ import {
 } from '#core'
 import {createObjectCache} from '#lib'
 import {maxOpenItems} from '#web'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import type {PlanItemTable} from '../../tables.ts'
 import {assuranceStates} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
@@ -238,7 +238,7 @@ export async function listEarlierOpenEngagements(db: Reader, ability: Ability, f
     .orderBy('engagement.number')
     .limit(maxOpenItems)
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
@@ -264,6 +264,6 @@ const unopened = `select plan_item.lineage_id as lineageId, plan_item.what, plan
 
 /** Items of a year's plan in force for which no engagement has been opened, in the order of the plan. */
 export const listUnopenedPlanItems = async (db: Reader, unitId: string, fiscalYear: number) =>
-  (await rawQuery<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgency)
+  (await rawQuery<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgencyName)
 
 export type UnopenedPlanItem = Awaited<ReturnType<typeof listUnopenedPlanItems>>[number]

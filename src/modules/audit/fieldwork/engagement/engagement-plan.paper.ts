@@ -12,12 +12,12 @@ import {
 } from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {withAgencyNameOn} from '../../agency.store.ts'
-import {auditorNames} from '../../planning/auditor/auditor.store.ts'
-import {matrixBlocks} from '../matrix/matrix.paper.ts'
+import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
+import {buildMatrixPrintBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {findProgrammeApproval} from '../programme/programme.ts'
-import type {EngagementWithFile} from '../programme/programme-loaders.ts'
+import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {findProgrammeSubmission, programmeSignOffs} from '../programme/programme-review.ts'
 import {engagementPath} from './engagement.ts'
 import {compareLeadFirst, type EngagementFile, listMembershipsBegunBy} from './read-engagement.ts'
@@ -53,7 +53,7 @@ export function isEngagementPlanDraft(file: EngagementFile): boolean {
 }
 
 /** Builds the printable work programme (แนวการตรวจสอบ). */
-export async function programmeSheet(deps: Deps, read: EngagementWithFile): Promise<AuditPrintSheet> {
+export async function buildWorkProgrammePrintout(deps: Deps, read: EngagementWithDetails): Promise<AuditPrintSheet> {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
     title: 'แนวการตรวจสอบ',
@@ -68,7 +68,7 @@ export async function programmeSheet(deps: Deps, read: EngagementWithFile): Prom
 }
 
 /** Builds the printable engagement plan (แผนการปฏิบัติงานตรวจสอบ). */
-export async function engagementPlanSheet(deps: Deps, read: EngagementWithFile): Promise<AuditPrintSheet> {
+export async function buildEngagementPlanPrintout(deps: Deps, read: EngagementWithDetails): Promise<AuditPrintSheet> {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   const {small} = file
   return {
@@ -111,13 +111,13 @@ function risksBlocks({engagement: {risks}, matrix}: EngagementFile): DocumentBlo
 const buildMatrixAnnex = (documentName: string, file: EngagementFile): AuditPrintSheet['annex'] =>
   file.matrix.length === 0
     ? null
-    : {title: `${matrixName} แนบท้าย${documentName}`, blocks: toBlockViews(matrixBlocks(file, null))}
+    : {title: `${matrixName} แนบท้าย${documentName}`, blocks: toBlockViews(buildMatrixPrintBlocks(file, null))}
 
 /**
  * Builds the printable risk and control matrix with its test results. `withFindings` is true if the user may see the
  * findings.
  */
-export async function matrixSheet(deps: Deps, read: EngagementWithFile, withFindings: boolean) {
+export async function buildRiskMatrixPrintout(deps: Deps, read: EngagementWithDetails, withFindings: boolean) {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
     title: matrixName,
@@ -126,7 +126,7 @@ export async function matrixSheet(deps: Deps, read: EngagementWithFile, withFind
     office,
     under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,
     back: matrixPath(engagement.id),
-    blocks: toBlockViews(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
+    blocks: toBlockViews(buildMatrixPrintBlocks(file, {findings: withFindings ? file.findings : []})),
   }
 }
 
@@ -134,11 +134,11 @@ export async function matrixSheet(deps: Deps, read: EngagementWithFile, withFind
  * Replaces the current names of the audit unit, the agency and the team members with the names they had when the work
  * programme was approved.
  */
-async function withNamesAtApproval(deps: Deps, {engagement, file}: EngagementWithFile) {
+async function withNamesAtApproval(deps: Deps, {engagement, file}: EngagementWithDetails) {
   const day = findProgrammeApproval(file)?.signedOn ?? engagement.programmeApprovedOn
   const {unit, office} = await loadOfficeNames(deps, deps.db, engagement.unitId, day)
   const ids = file.small.member.flatMap(({who}) => who ?? [])
-  const names = day && ids.length > 0 ? await auditorNames(deps.db, ids, day) : null
+  const names = day && ids.length > 0 ? await loadAuditorNames(deps.db, ids, day) : null
   const member = file.small.member.map((each) => ({...each, whoName: names?.get(each.who ?? '') ?? each.whoName}))
   return {
     engagement: await withAgencyNameOn(deps.db, engagement, day),

@@ -2,7 +2,7 @@ import {type Action, assertUnchanged, can, type NewRow, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
-import {auditUnits} from '../../planning/auditor/auditor.store.ts'
+import {listOpenAuditUnits} from '../../planning/auditor/auditor.store.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import {isAuditDropped, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import {requireTeamMember} from '../team/team.ts'
@@ -68,7 +68,7 @@ export const recordEngagementStep = (
 /**
  * @throws Refusal conflict: the plan item already has an engagement in any year, or the governor has dropped the item
  */
-export async function assertPlanItemUnopened({db}: Tx, unitId: string, lineageId: string): Promise<void> {
+export async function assertPlanItemHasNoEngagement({db}: Tx, unitId: string, lineageId: string): Promise<void> {
   if ((await listEngagementsByLineage(db, unitId, [lineageId])).some(({state}) => state !== 'cancelled'))
     throw conflict('engagement.problem.openedAlready')
   if (await isAuditDropped(db, lineageId)) throw conflict('carryOver.problem.dropped')
@@ -83,7 +83,7 @@ export async function openPlannedEngagement(tx: Tx, lineageId: string): Promise<
   if (!found || !can(tx.ability, 'read', 'Engagement', found.plan)) throw notFound()
   const {plan, item} = found
   tx.require('lead', 'Engagement', plan)
-  await assertPlanItemUnopened(tx, plan.unitId, lineageId)
+  await assertPlanItemHasNoEngagement(tx, plan.unitId, lineageId)
   if (await engagements.one(tx.db, tx.ability, lineageId)) throw conflict('carryOver.problem.cancelled')
   const {unitId, provinceId, fiscalYear} = plan
   const {what: title, kind, agencyId, personDays, objective} = item
@@ -98,7 +98,7 @@ export async function openPlannedEngagement(tx: Tx, lineageId: string): Promise<
  * @throws Refusal invalid at `agencyId`
  */
 export async function openSpecialEngagement(tx: Tx, unitId: string, input: SpecialEngagement): Promise<string> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
   tx.require('lead', 'Engagement', {unitId})
   const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)

@@ -44,8 +44,8 @@ export const consultingAgreementFields = {
 }
 export type ConsultingAgreementInput = VersionedInput<typeof consultingAgreementFields>
 
-const stepDay = (name: string) => field.omissible(field.actDay({label: `engagement.fact.${name}`}))
-const letter = (label: string) => field.omissible(field.text(120, {label, width: 'medium'}))
+const stepDay = (name: string) => field.asRemovableField(field.actDay({label: `engagement.fact.${name}`}))
+const letter = (label: string) => field.asRemovableField(field.text(120, {label, width: 'medium'}))
 
 /**
  * All fields of an engagement that can be corrected. The form shows only the fields that were entered for the
@@ -53,19 +53,19 @@ const letter = (label: string) => field.omissible(field.text(120, {label, width:
  */
 export const engagementCorrectionFields = {
   title: specialEngagementFields.title,
-  personDays: field.omissible(specialEngagementFields.personDays),
-  specialReason: field.omissible(specialEngagementFields.specialReason),
+  personDays: field.asRemovableField(specialEngagementFields.personDays),
+  specialReason: field.asRemovableField(specialEngagementFields.specialReason),
   specialLetter: specialEngagementFields.specialLetter,
   specialDueOn: specialEngagementFields.specialDueOn,
   notifiedOn: stepDay('notifiedOn'),
   noticeLetter: letter('auditPaper.field.noticeLetter'),
   programmeApprovedOn: stepDay('programmeApprovedOn'),
-  signer: field.omissible(field.text(200, {label: 'auditPaper.field.signer'})),
+  signer: field.asRemovableField(field.text(200, {label: 'auditPaper.field.signer'})),
   startedOn: stepDay('startedOn'),
   fieldworkEndedOn: stepDay('fieldworkEndedOn'),
   draftIssuedOn: stepDay('draftIssuedOn'),
   draftLetter: letter('auditCorrection.field.draftLetter'),
-  responseDueOn: field.omissible(field.plannedDay({label: 'engagement.fact.responseDueOn'})),
+  responseDueOn: field.asRemovableField(field.plannedDay({label: 'engagement.fact.responseDueOn'})),
   reportSubmittedOn: field.actDay({label: 'engagement.fact.reportSubmittedOn', optional: true}),
   closedOn: stepDay('closedOn'),
 }

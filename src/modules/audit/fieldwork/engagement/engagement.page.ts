@@ -1,9 +1,9 @@
 import {type Action, can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {callout, confirmButton, fact, type Panel, type PersonalReader} from '#web'
-import type {ApprovalRef} from '../../paper-refs.ts'
+import {callout, confirmButton, fact, type PageReaderWithActor, type Panel} from '#web'
+import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import {suggestNextEngagementStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {engagementCorrectionMenu} from './correction.ts'
@@ -18,7 +18,7 @@ import {
 } from './engagement.ts'
 import {buildEngagementSectionLinks} from './engagement-sections.page.ts'
 import {engagementTabs} from './engagement-tabs.page.ts'
-import {listEngagementBlockers, mayReportFromPaper} from './gates.ts'
+import {canRecordScannedReport, listEngagementBlockers} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -29,7 +29,7 @@ function fromPaperMenu(file: EngagementFile, t: Translate) {
     {label: t(`auditPaper.${name}.title`), href: `${engagementPath(engagement.id)}/${end}`, icon: 'pencil'},
   ]
   if (engagement.state === 'planned' && !isConsulting(engagement)) return entry('underWay', 'from-paper')
-  return mayReportFromPaper(file) ? entry('reported', 'report/from-paper') : []
+  return canRecordScannedReport(file) ? entry('reported', 'report/from-paper') : []
 }
 
 const tones: Record<EngagementState, string> = {
@@ -79,11 +79,11 @@ type EngagementPageData = {
   engagement: EngagementRow & {planYear: number | null}
   file: EngagementFile
   panels: Panel[]
-  papers: ApprovalRef[]
+  papers: ApprovalRequestSummary[]
   history: RecordTimeline
 }
 
-export function engagementPage(read: EngagementPageData, reader: PersonalReader) {
+export function engagementPage(read: EngagementPageData, reader: PageReaderWithActor) {
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
   const path = engagementPath(engagement.id)
@@ -148,7 +148,7 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 

@@ -1,7 +1,7 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {loadTimeline} from '#services/history'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {
   type Ctx,
   field,
@@ -37,7 +37,7 @@ import {consultingAgreementFields, engagementPlanFields, specialEngagementFields
 import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, findEngagementIncludingDestroyed, listEngagementObjectives} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
-import {engagementsSource} from './engagement-list.source.ts'
+import {buildEngagementListSource} from './engagement-list.source.ts'
 import {
   engagementYears,
   listCarriedOverEngagements,
@@ -76,7 +76,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: engagementsPageSize + 1, planning})
   const [first] = rows
   const reader = getPageReader(ctx, deps)
-  const list = await arrangeList(ctx, await engagementsSource(db, reader, unitIds, filter), {
+  const list = await applyListSortAndGrouping(ctx, await buildEngagementListSource(db, reader, unitIds, filter), {
     pageSize: engagementsPageSize,
   })
   const read = {
@@ -121,7 +121,7 @@ export const engagementCrumbs = ({id, title}: EngagementRow, t: Translate) => [
 ]
 
 /** Creates a form's `load` function, which loads the engagement and requires the permission for `action`. */
-export const loadEngagement = (deps: Deps, action: Action<'Engagement'>) => async (ctx: Ctx) => {
+export const createEngagementLoader = (deps: Deps, action: Action<'Engagement'>) => async (ctx: Ctx) => {
   const engagement = await loadRequestedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
   return engagement
@@ -136,7 +136,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   })
   openingRoutes(router, deps)
   router.get(engagementRoute, (ctx) => showEngagement(ctx, deps))
-  const load = loadEngagement(deps, 'work')
+  const load = createEngagementLoader(deps, 'work')
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'engagement',
     flashOf: () => 'audit.said.edited',

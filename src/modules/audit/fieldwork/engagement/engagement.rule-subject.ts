@@ -1,17 +1,17 @@
 import type {RuleSubject} from '#core/rules'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
-import {referralFacts} from '../../follow-up/referral/referral.ts'
+import {buildGovernorReferralRuleData} from '../../follow-up/referral/referral.ts'
 import {isConsulting} from './engagement.ts'
 import {listAffectedEngagementIds, loadEngagementFacts} from './engagement-facts.store.ts'
-import {engagementFactsSubject} from './engagement-facts.ts'
-import {engagementOccurrences, reportDeadlineRule} from './occurrences.ts'
-import {engagementResolvingForm} from './resolving-forms.ts'
+import {engagementComplianceSchema} from './engagement-facts.ts'
+import {buildEngagementRuleOccurrences, reportDeadlineRule} from './occurrences.ts'
+import {findFormToFixEngagementBreach} from './resolving-forms.ts'
 import {findMostDelayedFinding} from './serious-finding.ts'
 
 /** Supplies the facts about engagements to the compliance rules. */
 export const engagementRuleSubject: RuleSubject = {
-  subject: engagementFactsSubject,
+  subject: engagementComplianceSchema,
   record: 'Engagement',
   changesBack: true,
   keeper: 'chief-auditor',
@@ -39,14 +39,16 @@ export const engagementRuleSubject: RuleSubject = {
           reportSubmittedOn: engagement.reportSubmittedOn,
           seriousFindingNotedOn: serious?.notedOn ?? null,
           seriousFindingReportedOn: serious?.reportedOn ?? null,
-          ...referralFacts(referrals, day),
+          ...buildGovernorReferralRuleData(referrals, day),
           ...atReport,
         },
-        occurrences: engagementOccurrences(row, day, (fieldworkEndedOn) => dueOn('report', {fieldworkEndedOn})),
+        occurrences: buildEngagementRuleOccurrences(row, day, (fieldworkEndedOn) =>
+          dueOn('report', {fieldworkEndedOn}),
+        ),
       }
     })
   },
-  mend: engagementResolvingForm,
+  mend: findFormToFixEngagementBreach,
   touchedBy: {
     hears: ['WorkingPaper', 'Finding', 'Impairment', 'AnnualAuditPlan', 'Official', 'Auditor', 'AuditorKin', 'Unit'],
     ids: listAffectedEngagementIds,

@@ -8,7 +8,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
-import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
+import {engagementAgencyColumns, withAgencyName} from '../../agency.store.ts'
 import {engagementPath, stepDateColumns} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
@@ -98,7 +98,7 @@ export async function findEngagementIncludingDestroyed(db: Reader, ability: Abil
   const row = await withPlanYear(db, id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 /**
@@ -145,7 +145,7 @@ export async function visibleEngagementHeader(
 /** Loads an engagement without a permission check, for generating documents. */
 export async function engagementById(db: Reader, id: string): Promise<EngagementRow | undefined> {
   const row = await withAgencies(db).where('engagement.id', '=', id).executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 /** Lists the engagements opened for a plan's items, except cancelled engagements. */

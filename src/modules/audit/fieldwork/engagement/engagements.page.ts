@@ -6,7 +6,7 @@ import {buildPager, confirmButton, withQuery} from '#web'
 import type {Agency} from '../../agencies.ts'
 import {auditKinds} from '../../audit-kind.ts'
 import type {AuditorRow} from '../../planning/auditor/auditor.store.ts'
-import {yearLinks} from '../../planning/universe/universe.page.ts'
+import {buildFiscalYearTabs} from '../../planning/universe/universe.page.ts'
 import {engagementBadge, formatEngagementNumber} from './engagement.page.ts'
 import {assuranceStates, engagementPath, engagementsPath} from './engagement.ts'
 import {
@@ -87,7 +87,7 @@ function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
       ? t(canSome(ability, 'review', 'Engagement') ? 'team.peerList' : 'team.openedList')
       : t('engagement.lead', {year: filter.year, unopened: unopened.length}),
     ...fieldworkTabs('engagements', ability, t),
-    years: yearLinks(engagementsPath, filter.year, years),
+    years: buildFiscalYearTabs(engagementsPath, filter.year, years),
     add: leads ? `${engagementsPath}/new` : null,
     filters: {href: withQuery(filtersPath, fields), count: fields.length - 1},
     chips: buildFilterChips(read, t),

@@ -5,11 +5,11 @@ import type {Day} from '#thai'
 import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse} from '../../follow-up/finding/follow-up/follow-up.ts'
-import {isTestResultInDoubt} from '../matrix/matrix.ts'
+import {reliesOnRetractedFinding} from '../matrix/matrix.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {type EngagementBlocker, engagementPath, isConsulting} from './engagement.ts'
-import {type EngagementFile, listTeamOnDate, visitingTeam} from './read-engagement.ts'
+import {type EngagementFile, listAuditorsNamedInNotice, listTeamOnDate} from './read-engagement.ts'
 import type {EngagementState} from './tables.ts'
 
 type Gate = (file: EngagementFile, today: Day) => EngagementBlocker[]
@@ -27,7 +27,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     ...blockUnless((file.engagement.scope ?? '') !== '', file, 'noScope', '#plan'),
     ...teamGate(file, today),
     ...blockUnless(
-      !hasLead(listTeamOnDate(file.small, today)) || hasLead(visitingTeam(file, today)),
+      !hasLead(listTeamOnDate(file.small, today)) || hasLead(listAuditorsNamedInNotice(file, today)),
       file,
       'leadLeaves',
       '/team',
@@ -81,7 +81,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     return [
       ...blockUnless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
       ...file.matrix
-        .filter((row) => isTestResultInDoubt(row, file.findings))
+        .filter((row) => reliesOnRetractedFinding(row, file.findings))
         .map(({id, number}) =>
           block({key: 'engagement.block.resultInDoubt', values: {number}}, file.engagement.id, `/matrix/rows/${id}`),
         ),
@@ -125,7 +125,7 @@ export const isReportSent = ({engagement, small}: EngagementFile): boolean =>
  * Returns whether the final report may be entered as a scan, skipping the remaining workflow checks. This is allowed
  * only during fieldwork, for an audit with a sign-off that was given on paper and with no active findings in Mukda.
  */
-export const mayReportFromPaper = ({engagement, signOffs, findings}: EngagementFile): boolean =>
+export const canRecordScannedReport = ({engagement, signOffs, findings}: EngagementFile): boolean =>
   engagement.state === 'fieldwork' &&
   signOffs.some(({way}) => way === 'paper') &&
   findings.every(({state}) => state === 'withdrawn')

@@ -11,13 +11,18 @@ import {
   textBlock,
   toDocumentView,
 } from '#services/approvals'
-import {type DocumentTemplate, type NamedEntity, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  type NamedEntity,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import {bangkokDay, type Day, formatDay} from '#thai'
-import {listStaffedEngagementSlots} from '../../planning/schedule/slot.store.ts'
-import {engagementRecord, requireEngagementAuthor} from './authorship.ts'
+import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
+import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath, formatAuditWorkPhrase} from './engagement.ts'
-import {type EngagementFile, readEngagementFile, visitingTeam} from './read-engagement.ts'
+import {type EngagementFile, listAuditorsNamedInNotice, readEngagementFile} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
@@ -33,7 +38,7 @@ export async function formatAuditPeriod(
   db: Reader,
   {id, unitId, notifiedOn, startedOn}: EngagementTable,
 ): Promise<string | null> {
-  const slots = (await listStaffedEngagementSlots(db, {id, unitId})).map((slot) => ({
+  const slots = (await listSlotsTrimmedAtDeparture(db, {id, unitId})).map((slot) => ({
     ...slot,
     placedOn: bangkokDay(slot.recordedAt),
   }))
@@ -62,7 +67,7 @@ const noticeParts = (engagement: EngagementRow, {small}: EngagementFile, day: Da
   period,
   objectives: small.objective.map(({words}, at) => `${at + 1}. ${words ?? ''}`),
   scope: engagement.scope,
-  team: visitingTeam({engagement, small}, day).map(
+  team: listAuditorsNamedInNotice({engagement, small}, day).map(
     ({whoName, more, toDay}) =>
       `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}${toDay ? ` ถึงวันที่ ${formatDay(toDay, 'th', 'long')}` : ''}`,
   ),
@@ -74,7 +79,7 @@ const noticeBody = (
   names: Names,
   parts: ReturnType<typeof noticeParts>,
 ) =>
-  shippedBody({
+  buildBodyFromStandardWording({
     kind: 'audit-notice',
     unitId,
     shipped: defaultWording,
@@ -97,7 +102,10 @@ const noticeBody = (
  * Returns a confirmation question if the notice would have no audit dates, or dates in the past, because a notice
  * cannot be changed once sent.
  */
-export function noticeQuestions(slots: readonly {fromDay: Day | null; toDay?: Day | null}[], onDay: Day): Message[] {
+export function buildAuditNoticeDateWarnings(
+  slots: readonly {fromDay: Day | null; toDay?: Day | null}[],
+  onDay: Day,
+): Message[] {
   const ahead = slots.filter(({fromDay, toDay}) => fromDay && (toDay ?? onDay) >= onDay)
   const [day] = (ahead.length > 0 ? ahead : slots).flatMap(({fromDay}) => fromDay ?? []).sort()
   if (!day) return [{key: 'stage.question.noDays'}]
@@ -140,7 +148,7 @@ export const auditNoticeLetter: DocumentTemplate = {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
     const isDraft = engagement.state === 'planned'
     return {
-      record: engagementRecord(engagement),
+      record: buildEngagementEventSubject(engagement),
       href: `${engagementPath(id)}/notice/print`,
       stage: isDraft ? 'draft' : 'frozen',
     }

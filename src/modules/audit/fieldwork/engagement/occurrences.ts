@@ -1,7 +1,7 @@
 // One engagement can have several serious findings, and several matters to report to the governor. This file lists them
 // as separate occurrences, so that compliance rules check each one individually.
 import type {Occurrence} from '#core/rules'
-import {numberedOccurrence} from '#modules/compliance'
+import {buildNumberedOccurrenceLabel} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {EngagementFacts} from './engagement-facts.store.ts'
 
@@ -12,7 +12,7 @@ export const seriousFindingRule = 'comptroller-general/serious-finding-reported-
  * For each type of matter that auditors must refer to the governor: the compliance rule, the name of the date on which
  * the duty arises (`from`), and the name of the date on which it is met (`done`).
  */
-export const referralDuties = [
+export const governorReferralRules = [
   {
     kind: 'obstruction',
     rule: 'comptroller-general/obstruction-reported',
@@ -29,9 +29,9 @@ export const referralDuties = [
 ] as const
 
 const withNames = (all: Omit<Occurrence, 'name'>[]): Occurrence[] =>
-  all.map((each, index) => ({...each, name: all.length > 1 ? numberedOccurrence(index + 1).name : ''}))
+  all.map((each, index) => ({...each, name: all.length > 1 ? buildNumberedOccurrenceLabel(index + 1).name : ''}))
 
-export function engagementOccurrences(
+export function buildEngagementRuleOccurrences(
   {engagement, cancelledOn, serious, referrals}: EngagementFacts,
   today: Day,
   reportDeadline: (fieldworkEndedOn: Day) => Day | null,
@@ -47,7 +47,7 @@ export function engagementOccurrences(
       })),
     ),
   }
-  for (const {kind, rule, from, done} of referralDuties)
+  for (const {kind, rule, from, done} of governorReferralRules)
     occurrences[rule] = withNames(
       referrals
         .filter((referral) => referral.kind === kind)

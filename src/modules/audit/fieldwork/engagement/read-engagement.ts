@@ -6,7 +6,7 @@ import {decisionPath} from '#services/approvals'
 import {type Day, fiscalYearStart} from '#thai'
 import type {FindingResponseSummary} from '../../follow-up/finding/answer/answer.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
-import type {ApprovalRef} from '../../paper-refs.ts'
+import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
 import {trimSlotsAtDeparture} from '../team/departure.store.ts'
@@ -16,12 +16,12 @@ import type {EngagementRow} from './engagement.store.ts'
 import {
   type EngagementDetailKind,
   type EngagementDetailRow,
+  type EngagementWorkingPaper,
   selectEngagementDetails,
   selectEngagementFindings,
-  selectEngagementPapers,
   selectEngagementProcedures,
   selectEngagementSignOffs,
-  type WorkingPaperInFile,
+  selectEngagementWorkingPapers,
 } from './engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from './tables.ts'
 
@@ -36,7 +36,7 @@ export type EngagementFile = {
   storedSlots?: EngagementDetailRow[]
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
-  papers: WorkingPaperInFile[]
+  papers: EngagementWorkingPaper[]
   findings: (FindingTable & FindingResponseSummary)[]
   signOffs: SignOffTable[]
   /** The impairments of those who are on the team today or will join it. */
@@ -79,7 +79,7 @@ export async function readEngagementFile(
     storedSlots,
     procedures,
     matrix,
-    papers: await selectEngagementPapers(db, id),
+    papers: await selectEngagementWorkingPapers(db, id),
     findings: await selectEngagementFindings(db, id),
     signOffs: await selectEngagementSignOffs(db, id),
     impairments: await listImpairments(db, engagement, team, today),
@@ -125,11 +125,11 @@ async function truncateAtDeparture(
 }
 
 /** Lists an engagement's approval requests, newest first. */
-export const listEngagementApprovalRequests = ({small}: Pick<EngagementFile, 'small'>): ApprovalRef[] =>
+export const listEngagementApprovalRequests = ({small}: Pick<EngagementFile, 'small'>): ApprovalRequestSummary[] =>
   [...small.decision].reverse().map(({id, words: text, more, fromDay, toDay}) => ({
     href: decisionPath(id),
     title: text ?? '',
-    state: more as ApprovalRef['state'],
+    state: more as ApprovalRequestSummary['state'],
     proposedOn: fromDay ?? '',
     closedOn: toDay,
   }))
@@ -145,7 +145,7 @@ export const listTeamOnDate = ({member}: Pick<EngagementFile['small'], 'member'>
  * Lists the auditors that a notice dated `day` announces, lead first: the team on the audit's first day, and members
  * who join later for scheduled days. `toDay` is set only for a member who leaves before the audit's last day.
  */
-export function visitingTeam(
+export function listAuditorsNamedInNotice(
   {engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>,
   day: Day,
 ): EngagementDetailRow[] {

@@ -1,10 +1,10 @@
 // The letter that notifies an agency of changed audit dates. The original notice stays unchanged.
 import type {Reader} from '#core'
 import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {type DocumentTemplate, loadLastEditionModel, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate, loadLastEditionModel} from '#services/documents'
 import {formatDay} from '#thai'
 import {listDistributions} from '../report/report.store.ts'
-import {engagementRecord, requireEngagementAuthor} from './authorship.ts'
+import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {engagementById} from './engagement.store.ts'
 import {engagementPath, isEngagementOver} from './engagement.ts'
 import {auditNoticeLetter, formatAuditPeriod, loadAuditeeAddressee, loadAuditLetterParties} from './notice.page.ts'
@@ -66,7 +66,7 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
     const names = await loadOfficeNames(deps, db, row.unitId)
     const {letter, sentOn} = days.last ?? {letter: row.noticeLetter, sentOn: row.notifiedOn}
     const day = entry?.sentOn ?? deps.clock.today()
-    const {document, wording} = shippedBody({
+    const {document, wording} = buildBodyFromStandardWording({
       kind: rescheduleLetterKind,
       unitId: row.unitId,
       shipped: defaultWording,
@@ -92,7 +92,7 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
     const isDraft = (await compareNotifiedDates(db, engagement))?.differs
     return {
-      record: engagementRecord(engagement),
+      record: buildEngagementEventSubject(engagement),
       href: `${rescheduleLetterPath(id)}/print`,
       stage: isDraft ? 'draft' : 'frozen',
     }

@@ -1,7 +1,7 @@
 // Finds the form in which an engagement's compliance result can be resolved. The chief audit executive may submit all
 // of these forms.
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {listEngagementReferrals} from '../../follow-up/referral/referral.store.ts'
 import {referralsPath} from '../../follow-up/referral/referral.ts'
@@ -15,7 +15,7 @@ import {isSelfReviewed} from './at-report.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath, isEngagementOver} from './engagement.ts'
 import {listWorkingPaperStates} from './engagement-facts.store.ts'
-import {referralDuties, reportDeadlineRule, seriousFindingRule} from './occurrences.ts'
+import {governorReferralRules, reportDeadlineRule, seriousFindingRule} from './occurrences.ts'
 
 /** For each compliance fact, the section of the engagement's page where it is entered until the report is submitted. */
 const sections: Record<string, string> = {
@@ -24,11 +24,11 @@ const sections: Record<string, string> = {
   hasConclusion: '#conclusion',
 }
 
-export async function engagementResolvingForm(
+export async function findFormToFixEngagementBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'lead', 'Engagement', {id, unitId})
   const engagement = await engagementById(deps.db, id)
@@ -46,7 +46,7 @@ export async function engagementResolvingForm(
 async function findFactForm(
   engagement: EngagementRow,
   fact: string,
-  context: ResolvingFormContext,
+  context: FormToFixBreachContext,
 ): Promise<string | null> {
   if (fact === 'auditorsWithinLookBack' || fact === 'impairmentsUndisclosed') return teamForm(engagement, fact, context)
   if (sections[fact]) return `${engagementPath(engagement.id)}${sections[fact]}`
@@ -63,18 +63,18 @@ async function findFactForm(
  * Returns the path of the referral form for a compliance result. A result stored by an earlier release names no
  * referral, so the first unsettled referral is used.
  */
-async function findReferralForm(id: string, kind: string, {deps, occurrence}: ResolvingFormContext): Promise<string> {
+async function findReferralForm(id: string, kind: string, {deps, occurrence}: FormToFixBreachContext): Promise<string> {
   const all = occurrence ? [] : (await listEngagementReferrals(deps.db, [id])).filter((each) => each.kind === kind)
   const referralId = occurrence || (all.find(({settledOn}) => settledOn === null) ?? all.at(-1))?.id
   return `${referralsPath(id)}/${referralId ? `${referralId}/edit` : 'new'}`
 }
 
-async function formPath(engagement: EngagementRow, context: ResolvingFormContext): Promise<string | null> {
+async function formPath(engagement: EngagementRow, context: FormToFixBreachContext): Promise<string | null> {
   const {deps, ruleId, occurrence} = context
   const {id, state, startedOn} = engagement
   const path = engagementPath(id)
   const correction = `${path}/correction`
-  const referralDuty = referralDuties.find(({rule}) => rule === ruleId)
+  const referralDuty = governorReferralRules.find(({rule}) => rule === ruleId)
   if (referralDuty) return findReferralForm(id, referralDuty.kind, context)
   switch (ruleId) {
     case seriousFindingRule:
@@ -97,7 +97,7 @@ async function formPath(engagement: EngagementRow, context: ResolvingFormContext
  * auditor from the team. For the chief audit executive, it is the form to disclose the impairment, unless the
  * impairment falls under the one-year cooling-off rule.
  */
-async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: ResolvingFormContext) {
+async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: FormToFixBreachContext) {
   const today = clock.today()
   const team = (await listTeamMemberships(db, engagement.id)).filter((member) => isMembershipActiveOn(member, today))
   const isLookBack = fact === 'auditorsWithinLookBack'

@@ -13,9 +13,9 @@ import {listDroppedAudits, listEngagementsByLineage} from '../../planning/plan/c
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {distributions, listDistributions} from '../report/report.store.ts'
-import {engagementRecord} from './authorship.ts'
+import {buildEngagementEventSubject} from './authorship.ts'
 import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
-import {assertPlanItemUnopened, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
+import {assertPlanItemHasNoEngagement, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
 import {engagements} from './engagement.store.ts'
 import {
   type EngagementBlocker,
@@ -34,7 +34,7 @@ import type {EngagementState, EngagementTable} from './tables.ts'
  * Builds the refusal for a blocked step. It names only the first unmet condition, and the engagement's page lists them
  * all.
  */
-export const stepBlockedRefusal = (blocks: EngagementBlocker[]): Refusal => {
+export const buildEngagementBlockedRefusal = (blocks: EngagementBlocker[]): Refusal => {
   const [first] = blocks
   return new Refusal('conflict', {
     key: 'engagement.problem.blocked',
@@ -62,10 +62,10 @@ export async function advanceEngagement(
   const file = await readEngagementFile(tx.db, starting, tx.today)
   // Compare with the dates of the earlier steps, not with when they were entered, because an engagement may be recorded
   // afterwards.
-  const last = lastStepDay(engagement)
+  const last = getLatestEngagementStageDate(engagement)
   if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
   const blocks = listEngagementBlockers(to, file, tx.today)
-  if (blocks.length > 0) throw stepBlockedRefusal(blocks)
+  if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
   await recordEngagementStep(tx, engagement.id, to, onDay, null)
   await engagements.change(tx, engagement, {...changes, state: to}, to, {after: {day: onDay, ...more}})
 }
@@ -90,7 +90,7 @@ export async function revertReportSubmission(
 }
 
 /** Returns the date of the engagement's latest step, or null if no step has been taken. */
-export const lastStepDay = (of: EngagementTable): Day | null =>
+export const getLatestEngagementStageDate = (of: EngagementTable): Day | null =>
   stepDateColumns
     .map((name) => of[name])
     .filter((day) => day !== null)
@@ -140,7 +140,7 @@ export async function cancelDroppedEngagements(tx: Tx, edition: PlanEditionTable
  * @throws Refusal conflict: the step cannot be withdrawn, later work depends on it, or the plan item has a new
  * engagement
  */
-export const lastStepWithdrawal = engagements.withdrawal({
+export const engagementStageWithdrawal = engagements.withdrawal({
   action: 'lead',
   guard(_, {state}) {
     if (!(state in columnsClearedOnWithdrawal)) throw conflict('auditCorrection.problem.noStep')
@@ -148,7 +148,7 @@ export const lastStepWithdrawal = engagements.withdrawal({
   async apply(tx, row, {reason}: ReasonOnlyInput) {
     const {id} = row
     const cleared = columnsClearedOnWithdrawal[row.state]!
-    if (row.state === 'cancelled') await assertPlanItemUnopened(tx, row.unitId, engagementLineageId(row))
+    if (row.state === 'cancelled') await assertPlanItemHasNoEngagement(tx, row.unitId, engagementLineageId(row))
     const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
     if ('startedOn' in cleared) {
       if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
@@ -189,7 +189,7 @@ export async function issueNotice(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: auditNoticeLetter.name, subjectId: id, record: engagementRecord(row)},
+    {kind: auditNoticeLetter.name, subjectId: id, record: buildEngagementEventSubject(row)},
     original,
   )
 }
@@ -218,7 +218,7 @@ export async function notifyRescheduledDates(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: rescheduleLetterKind, subjectId: id, record: engagementRecord(row)},
+    {kind: rescheduleLetterKind, subjectId: id, record: buildEngagementEventSubject(row)},
     original,
   )
 }
@@ -253,7 +253,7 @@ export async function issueDraftReport(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: draftReportLetter.name, subjectId: id, record: engagementRecord(row)},
+    {kind: draftReportLetter.name, subjectId: id, record: buildEngagementEventSubject(row)},
     original,
   )
 }

@@ -4,13 +4,13 @@ import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {
-  draftCallout,
-  duplicateNumberQuestions,
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
   originalFields,
   showIssuedDocument,
   signerNote,
 } from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {createSignerSuggestions} from '#services/from-paper'
 import {
   type Ctx,
   correctionForm,
@@ -21,19 +21,19 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {listStaffedEngagementSlots} from '../../planning/schedule/slot.store.ts'
+import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
 import {enclosingSpan} from '../../planning/schedule/working-time.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
-import {draftLetterPath, draftReportLetter, isDraftLetterOpen} from '../report/draft-letter.page.ts'
+import {canPrepareDraftReportLetter, draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
 import {engagementCorrection, loadEngagementCorrectionValues} from './correction.actions.ts'
 import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
 import {engagementCorrectionFields} from './engagement.fields.ts'
-import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
+import {createEngagementLoader, engagementCrumbs} from './engagement.routes.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementsPath, isConsulting} from './engagement.ts'
-import {auditNoticeLetter, noticeQuestions} from './notice.page.ts'
+import {auditNoticeLetter, buildAuditNoticeDateWarnings} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import {
   compareNotifiedDates,
@@ -45,9 +45,9 @@ import {
   cancelEngagement,
   closeEngagement,
   endFieldwork,
+  engagementStageWithdrawal,
   issueDraftReport,
   issueNotice,
-  lastStepWithdrawal,
   notifyRescheduledDates,
   startFieldwork,
 } from './step.actions.ts'
@@ -68,7 +68,7 @@ const letter = field.text(120, {label: 'engagement.form.letter'})
 export function engagementStepRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'engagement',
-    load: loadEngagement(deps, 'lead'),
+    load: createEngagementLoader(deps, 'lead'),
     above: engagementCrumbs,
   })
   const today = () => deps.clock.today()
@@ -80,12 +80,15 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
     page: ({id, state}, t) => ({
       callout:
         state === 'planned'
-          ? draftCallout(t, auditNoticeLetter.name, id, `${engagementsPath}/${id}/notice/print`)
+          ? buildDraftLinksNotice(t, auditNoticeLetter.name, id, `${engagementsPath}/${id}/notice/print`)
           : null,
     }),
     questions: async (row, {onDay, letter}) => [
-      ...noticeQuestions((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
-      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: auditNoticeLetter.name, subjectId: row.id})),
+      ...buildAuditNoticeDateWarnings((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
+      ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
+        kind: auditNoticeLetter.name,
+        subjectId: row.id,
+      })),
     ],
     async run(tx, {id}, input, {version}) {
       await issueNotice(tx, deps, id, {...input, version})
@@ -105,14 +108,17 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
     async model({id, unitId}, {page}, ctx) {
       const t = translatorFor(ctx)
       const shown = await page()
-      const days = enclosingSpan(await listStaffedEngagementSlots(deps.db, {id, unitId}))
-      const {items} = draftCallout(t, rescheduleLetterKind, id, `${rescheduleLetterPath(id)}/print`)
+      const days = enclosingSpan(await listSlotsTrimmedAtDeparture(deps.db, {id, unitId}))
+      const {items} = buildDraftLinksNotice(t, rescheduleLetterKind, id, `${rescheduleLetterPath(id)}/print`)
       const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
       return {...shown, refused: shown.refused ?? notice}
     },
     questions: async ({id, unitId}, {onDay, letter}) => [
-      ...noticeQuestions(await listStaffedEngagementSlots(deps.db, {id, unitId}), onDay),
-      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: rescheduleLetterKind, subjectId: id})),
+      ...buildAuditNoticeDateWarnings(await listSlotsTrimmedAtDeparture(deps.db, {id, unitId}), onDay),
+      ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
+        kind: rescheduleLetterKind,
+        subjectId: id,
+      })),
     ],
     run: (tx, {id}, input) => notifyRescheduledDates(tx, deps, id, input),
     redirect: (_, {id}) => `${rescheduleLetterPath(id)}/print`,
@@ -142,10 +148,12 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
       ...originalFields,
     },
     page: (row, t) => ({
-      callout: isDraftLetterOpen(row) ? draftCallout(t, draftReportLetter.name, row.id, draftLetterPath(row.id)) : null,
+      callout: canPrepareDraftReportLetter(row)
+        ? buildDraftLinksNotice(t, draftReportLetter.name, row.id, draftLetterPath(row.id))
+        : null,
     }),
     questions: ({id}, {onDay, letter}) =>
-      duplicateNumberQuestions(deps.db, letter, onDay, {kind: draftReportLetter.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {kind: draftReportLetter.name, subjectId: id}),
     widgets: async () => ({
       responseDueOn: {values: {days: (await loadResponseDeadline(deps)).number('days', today())}},
     }),
@@ -173,7 +181,7 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const warnings = drafting ? await loadRecordWarningNotes(ctx, deps, 'Engagement', row.id) : []
   const questions =
     drafting && !isConsulting(row)
-      ? noticeQuestions(await listStaffedEngagementSlots(deps.db, row), deps.clock.today())
+      ? buildAuditNoticeDateWarnings(await listSlotsTrimmedAtDeparture(deps.db, row), deps.clock.today())
       : []
   warnings.push(...questions.map((message) => signerNote(translatorFor(ctx), message)))
   await showIssuedDocument(ctx, deps, auditNoticeLetter, row.id, {since: [...since, ...warnings], drafting})
@@ -191,7 +199,7 @@ export function engagementCorrectionRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'auditCorrection',
     keyOf: (name) => `auditCorrection.engagement.${name}`,
-    load: loadEngagement(deps, 'lead'),
+    load: createEngagementLoader(deps, 'lead'),
     above: engagementCrumbs,
   })
   const typed = (row: EngagementRow) => loadEngagementCorrectionValues(deps.db, row, deps.clock.today())
@@ -205,7 +213,7 @@ export function engagementCorrectionRoutes(router: Routes, deps: Deps): void {
         Object.keys(engagementCorrectionFields).flatMap((name) => (names.includes(name) ? [] : [[name, null]])),
       )
     },
-    widgets: offerSigners(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
+    widgets: createSignerSuggestions(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
     values: async (row) => (await typed(row)).values,
     async follows(db, {id}, t) {
       const {fieldworkEndedOn = null, draftIssuedOn = null} = (await engagementById(db, id)) ?? {}
@@ -219,7 +227,7 @@ export function engagementCorrectionRoutes(router: Routes, deps: Deps): void {
   })
   form('mistake', {
     path: `${engagementRoute}/mistake`,
-    ...withdrawalForm(deps, lastStepWithdrawal),
+    ...withdrawalForm(deps, engagementStageWithdrawal),
     lead: (row, t) => ({
       from: t(`engagement.state.${row.state}`),
       to: t(`engagement.state.${deriveStateFromDates({...row, ...columnsClearedOnWithdrawal[row.state]})}`),

@@ -13,7 +13,7 @@ declare module '#core' {
     engagementSlot: EngagementSlotTable
     impairment: ImpairmentTable
     auditorLeave: AuditorLeaveTable
-    auditorKin: AuditorKinTable
+    auditorKin: AuditorRelativeTable
     auditProcedure: AuditProcedureTable
     procedureTemplate: ProcedureTemplateTable
     distribution: DistributionTable
@@ -194,7 +194,7 @@ export type AuditorLeaveTable = AuditRecordedColumns & {
 }
 
 /** An auditor's relative who works at an agency. Kept only for auditors, because their independence depends on it. */
-export type AuditorKinTable = AuditRecordedColumns & {
+export type AuditorRelativeTable = AuditRecordedColumns & {
   id: string
   officialId: string
   relation: string

@@ -8,13 +8,13 @@ import {type EngagementFile, listTeamOnDate} from '../engagement/read-engagement
 import {formatDuePeriodNote} from '../programme/library.page.ts'
 import {loadRemainingWorkPeriod} from '../programme/procedure.store.ts'
 import {programmePath} from '../programme/procedure.ts'
-import {type EngagementWithFile, teamMemberOptions} from '../programme/programme-loaders.ts'
+import {type EngagementWithDetails, teamMemberOptions} from '../programme/programme-loaders.ts'
 import {loadMatrixLibrary} from './library/library.store.ts'
 import type {MatrixLibraryEntry} from './library/library.ts'
 import {copyEarlierMatrixRows, copyMatrixRowsFromLibrary, createProceduresFromMatrix} from './matrix.actions.ts'
-import {type EarlierMatrix, listEngagementsWithMatrix, matricesToCopy} from './matrix.store.ts'
+import {type EarlierMatrix, listEngagementsWithMatrix, loadMatricesToCopy} from './matrix.store.ts'
 import {isSameRisk, lacksProcedure, matrixPath, withSubjectQuery} from './matrix.ts'
-import {loadMatrixForEditing, matrixForms, requireMatrixOpen} from './matrix-loaders.ts'
+import {assertMatrixEditable, createMatrixFormGroup, loadMatrixForEditing} from './matrix-loaders.ts'
 import {controlStatusBadge, matrixRowLink} from './matrix-text.ts'
 import type {MatrixRowContent} from './tables.ts'
 
@@ -103,13 +103,13 @@ const ids = field.custom({kind: 'checkboxes', width: 'medium'}, requiredTickedId
  * matrix.
  */
 export function matrixFillingRoutes(router: Routes, deps: Deps): void {
-  const form = matrixForms(router, deps)
-  const daysLeft = async ({engagement}: EngagementWithFile, t: Translate) =>
+  const form = createMatrixFormGroup(router, deps)
+  const daysLeft = async ({engagement}: EngagementWithDetails, t: Translate) =>
     formatDuePeriodNote(await loadRemainingWorkPeriod(deps.db, engagement, deps.clock.today()), t)
   form('library', {
     path: `${base}/library`,
     load: (ctx) => withLibraryOffer(ctx, deps),
-    requireOpen: requireMatrixOpen,
+    requireOpen: assertMatrixEditable,
     fields: {ids},
     widgets: ({offer}) => ({ids: {options: offer.options}}),
     values: ({offer}) => ({ids: offer.ids}),
@@ -121,7 +121,7 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
   form('earlier', {
     path: `${base}/earlier`,
     load: (ctx) => withEarlierOffer(ctx, deps),
-    requireOpen: requireMatrixOpen,
+    requireOpen: assertMatrixEditable,
     fields: {ids, withProcedures: field.checkbox({help: true})},
     widgets: async (read, t) => ({
       ids: {options: read.offer.options},
@@ -136,7 +136,7 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
   })
   form('tests', {
     path: `${base}/tests`,
-    requireOpen: requireMatrixOpen,
+    requireOpen: assertMatrixEditable,
     fields: {
       ids,
       officialId: field.reference({
@@ -172,7 +172,7 @@ async function withLibraryOffer(ctx: Ctx, deps: Deps) {
 
 async function withEarlierOffer(ctx: Ctx, deps: Deps) {
   const read = await loadMatrixForEditing(ctx, deps)
-  const earlier = await matricesToCopy(deps.db, read.engagement, parseQueryParams(ctx).from)
+  const earlier = await loadMatricesToCopy(deps.db, read.engagement, parseQueryParams(ctx).from)
   const others = await listEngagementsWithMatrix(deps.db, read.engagement)
   return {...read, offer: earlierOffer(read.file, earlier, others, translatorFor(ctx))}
 }

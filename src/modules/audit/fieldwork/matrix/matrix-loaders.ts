@@ -9,8 +9,8 @@ import {
   assertEngagementOpen,
   assertOnTeam,
   crumbsToEngagement,
-  type EngagementWithFile,
-  loadEngagementWithFile,
+  type EngagementWithDetails,
+  loadEngagementWithDetails,
 } from '../programme/programme-loaders.ts'
 import {type MatrixRow, matrixPath} from './matrix.ts'
 
@@ -18,13 +18,13 @@ import {type MatrixRow, matrixPath} from './matrix.ts'
  * Loads the engagement file for a matrix page. Throws not-found for a consulting engagement, which has no work
  * programme and so no matrix.
  */
-export async function loadMatrixFile(ctx: Ctx, deps: Deps): Promise<EngagementWithFile> {
-  const read = await loadEngagementWithFile(ctx, deps)
+export async function loadEngagementForMatrix(ctx: Ctx, deps: Deps): Promise<EngagementWithDetails> {
+  const read = await loadEngagementWithDetails(ctx, deps)
   if (isConsulting(read.engagement)) throw notFound()
   return read
 }
 
-export function requireMatrixRow(ctx: Ctx, {file}: EngagementWithFile): MatrixRow {
+export function requireMatrixRow(ctx: Ctx, {file}: EngagementWithDetails): MatrixRow {
   return orNotFound(file.matrix.find(({id}) => id === ctx.params.row))
 }
 
@@ -34,14 +34,14 @@ export const matrixCrumbs = (engagement: Pick<EngagementTable, 'id' | 'title'>, 
 ]
 
 export const loadMatrixForEditing = async (ctx: Ctx, deps: Deps) =>
-  assertOnTeam(ctx, deps, await loadMatrixFile(ctx, deps))
+  assertOnTeam(ctx, deps, await loadEngagementForMatrix(ctx, deps))
 
-export function requireMatrixOpen({engagement}: EngagementWithFile): void {
+export function assertMatrixEditable({engagement}: EngagementWithDetails): void {
   assertEngagementOpen(engagement)
   if (hasReachedState(engagement, 'final-report')) throw conflict('matrix.problem.reported')
 }
 
-export const matrixForms = (router: Routes, deps: Deps) =>
+export const createMatrixFormGroup = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'matrix',
     load: (ctx) => loadMatrixForEditing(ctx, deps),

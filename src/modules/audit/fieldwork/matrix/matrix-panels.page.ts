@@ -10,9 +10,9 @@ import {countRisks, formatMatrixSummary, reportedControlStatus} from './matrix.p
 import {loadEngagementMatrix} from './matrix.store.ts'
 import {listControlGaps, matrixPath} from './matrix.ts'
 import {
-  currentResultNote,
   findingLink,
-  listGapCaveats,
+  getControlTestNote,
+  listControlGapNotes,
   listMatrixRowFindings,
   matrixRiskBadge,
   matrixRowLink,
@@ -22,7 +22,7 @@ import {
  * Builds the panel that lists the matrix rows linked to a finding. The agency lacks the 'inspect' permission, so it
  * gets no panel.
  */
-export const matrixPanels: PanelLoader = async ({db}, {ability}, {subject, id}, lang) => {
+export const loadFindingMatrixPanels: PanelLoader = async ({db}, {ability}, {subject, id}, lang) => {
   const finding = subject === 'Finding' ? await findInspectableFinding(db, ability, id) : undefined
   const matrix = finding?.engagementId ? await loadEngagementMatrix(db, finding.engagementId) : []
   const engagement = matrix[0] && (await engagementById(db, matrix[0].engagementId))
@@ -51,8 +51,8 @@ export const buildControlGapsView = ({engagement, matrix, findings}: EngagementF
           standing: {label: t(`matrix.standing.${reportedControlStatus(row)}`), tone: 'attention'},
           level: matrixRiskBadge(row, t).label,
           control: row.control,
-          note: currentResultNote(row),
-          caveats: listGapCaveats(row, findings, t),
+          note: getControlTestNote(row),
+          caveats: listControlGapNotes(row, findings, t),
           findings: listMatrixRowFindings(row, findings).map((each) => findingLink(each, t)),
         })),
       }

@@ -55,7 +55,7 @@ export const formatMatrixRowTexts = (row: MatrixRowContent, t: Translate) => ({
 })
 
 /** Returns the note on a row's test result, or null if the result has been cleared. */
-export const currentResultNote = ({result, resultNote}: MatrixRow): string | null =>
+export const getControlTestNote = ({result, resultNote}: MatrixRow): string | null =>
   result === null ? null : resultNote
 
 /** Builds the link to a matrix row, for the pages of the procedures and findings linked to the row. */
@@ -73,7 +73,7 @@ export const listMatrixRowFindings = ({findingIds}: MatrixRow, findings: readonl
  * Lists the notes that the audit report adds to a missing or ineffective control. A note is added for each linked
  * finding that was withdrawn after being issued, and another if the matrix row changed after the draft report.
  */
-export const listGapCaveats = (row: MatrixRow, findings: readonly FindingTable[], t: Translate): string[] => [
+export const listControlGapNotes = (row: MatrixRow, findings: readonly FindingTable[], t: Translate): string[] => [
   ...listRetractedRowFindings(row, findings).map(({number}) => t('matrix.retracted', {number})),
   ...(row.afterDraftOn === null ? [] : [t('matrix.afterDraft', {day: row.afterDraftOn})]),
 ]

@@ -10,9 +10,9 @@ import type {EngagementTable} from '../engagement/tables.ts'
 import {appendProcedures, type CopiedProcedure} from '../programme/procedure.actions.ts'
 import {isSameProcedure} from '../programme/procedure.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
-import {requireUnimpaired} from '../team/unimpaired.ts'
+import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {loadMatrixLibrary} from './library/library.store.ts'
-import {listMatrixLinks, loadEngagementMatrix, matricesToCopy, matrixLinks, matrixRows} from './matrix.store.ts'
+import {listMatrixLinks, loadEngagementMatrix, loadMatricesToCopy, matrixLinks, matrixRows} from './matrix.store.ts'
 import {
   isFindingRetracted,
   isSameRisk,
@@ -185,7 +185,7 @@ type Result = {result: TestResult; resultNote: string; version: number}
  */
 export async function recordControlTestResult(tx: Tx, engagementId: string, id: string, {version, ...input}: Result) {
   const engagement = await lockMatrixEngagement(tx, engagementId)
-  await requireUnimpaired(tx, engagement)
+  await assertAuditorIndependent(tx, engagement)
   if (!hasReachedState(engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
   const row = await matrixRows.locked(tx, id, version, {engagementId})
   if (row.control === null) throw conflict('matrix.problem.nothingToTest')
@@ -306,7 +306,7 @@ export async function copyEarlierMatrixRows(
   {ids, withProcedures, from}: Copy,
 ): Promise<void> {
   const engagement = await lockMatrixEngagement(tx, engagementId)
-  const earlier = await matricesToCopy(tx.db, engagement, from)
+  const earlier = await loadMatricesToCopy(tx.db, engagement, from)
   const offered = earlier.flatMap(({matrix}) => matrix)
   const taken = await copyMissingRows(tx, engagement, requireSelected(offered, ids))
   for (const {id, title, fiscalYear, number} of earlier) {

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {field} from '#web'
-import {choice, optionalTickedValues, problemAt} from '#web/fields'
+import {buildFieldError, choice, optionalTickedValues} from '#web/fields'
 import {controlFrequencies, controlKinds, matrixScores} from './matrix.ts'
 import type {MatrixRowContent} from './tables.ts'
 
@@ -13,7 +13,7 @@ import type {MatrixRowContent} from './tables.ts'
 const scoreSchema = z
   .preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(matrixScores))
   .transform(Number)
-const score = (name: string) => field.parsedBy(field.radios(matrixScores, `matrix.${name}`), scoreSchema)
+const score = (name: string) => field.withSchema(field.radios(matrixScores, `matrix.${name}`), scoreSchema)
 const controlSelectOptions = {optional: true, blank: 'matrix.notStated'} as const
 
 export const matrixTemplateFields = {
@@ -36,5 +36,5 @@ export const matrixRowFields = {
 
 export const validateControlDetails = ({control, controlOwner, frequency, controlKind}: Partial<MatrixRowContent>) =>
   control === null && (controlOwner || frequency || controlKind)
-    ? [problemAt('control', 'matrix.problem.noControl')]
+    ? [buildFieldError('control', 'matrix.problem.noControl')]
     : []

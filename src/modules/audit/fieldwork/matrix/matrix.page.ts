@@ -1,13 +1,13 @@
 // View models for the page of a risk and control matrix and the page of a single row.
 
 import {can} from '#core'
-import {confirmButton, type PersonalReader, pageHead} from '#web'
+import {confirmButton, type PageReaderWithActor, pageHead} from '#web'
 import {acceptsDraftFindings, findingStateBadge} from '../../follow-up/finding/finding.ts'
 import {engagementPath, hasReachedState} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {programmeStateBadge} from '../programme/programme.page.ts'
-import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithFile} from '../programme/programme-loaders.ts'
+import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {programmeState} from '../programme/programme-review.ts'
 import {canInspectFindings} from '../team/finding-access.ts'
 import {matrixLibraryPath} from './library/library.ts'
@@ -24,9 +24,9 @@ import {
 import {matrixCrumbs} from './matrix-loaders.ts'
 import {
   controlStatusBadge,
-  currentResultNote,
   findingLink,
   formatMatrixRowTexts,
+  getControlTestNote,
   listMatrixRowFindings,
   matrixRowLink,
 } from './matrix-text.ts'
@@ -35,16 +35,16 @@ import {
  * The data for the matrix pages. `earlier` is empty for users who may see only this engagement. `barred` is true if the
  * user's objectivity is impaired.
  */
-export type MatrixPageInput = EngagementWithFile & {earlier: EarlierMatrix[]; barred: boolean}
+export type MatrixPageInput = EngagementWithDetails & {earlier: EarlierMatrix[]; barred: boolean}
 
-function matrixPermissions({engagement, file, barred}: MatrixPageInput, reader: PersonalReader) {
+function matrixPermissions({engagement, file, barred}: MatrixPageInput, reader: PageReaderWithActor) {
   const edits = canWorkOnEngagement(file, reader) && !hasReachedState(engagement, 'final-report')
   const judges = edits && !barred && hasReachedState(engagement, 'fieldwork')
   return {edits, judges, sees: canInspectFindings(reader.ability, engagement)}
 }
 
 /** Builds the matrix page. `copies` is true if there is an earlier matrix to copy from. */
-export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: PersonalReader) {
+export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: PageReaderWithActor) {
   const {engagement, file, copies} = read
   const {ability, t} = reader
   const {matrix} = file
@@ -80,7 +80,7 @@ export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: Pe
 }
 
 /** Builds the notices about remaining work on the matrix. Only a missing sign-off blocks the engagement. */
-function buildNotices(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
+function buildNotices(file: EngagementFile, sees: boolean, {t}: PageReaderWithActor) {
   const {engagement, matrix, findings} = file
   const lacking = matrix.filter(lacksProcedure).length
   const silent =
@@ -104,7 +104,7 @@ function buildNotices(file: EngagementFile, sees: boolean, {t}: PersonalReader) 
 const isWeakWithoutFinding = (row: MatrixRow, findings: EngagementFile['findings']): boolean =>
   isControlWeak(row) && listMatrixRowFindings(row, findings).length === 0
 
-function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PersonalReader) {
+function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PageReaderWithActor) {
   const {engagement, file, earlier} = read
   const {t} = reader
   const {judges, sees} = matrixPermissions(read, reader)
@@ -118,7 +118,7 @@ function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PersonalRea
     href: path,
     ...formatMatrixRowTexts(row, t),
     standing: controlStatusBadge(row, t),
-    note: currentResultNote(row),
+    note: getControlTestNote(row),
     before: before ? t('matrix.before', {year: before.fiscalYear, result: controlStatusBadge(before, t).label}) : null,
     procedures: file.procedures.flatMap(({id, subject}, at) =>
       row.procedureIds.includes(id)
@@ -134,7 +134,7 @@ function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PersonalRea
   }
 }
 
-export function matrixRowPage(row: MatrixRow, read: MatrixPageInput, reader: PersonalReader) {
+export function matrixRowPage(row: MatrixRow, read: MatrixPageInput, reader: PageReaderWithActor) {
   const {engagement, file} = read
   const {ability, t} = reader
   const {edits, sees} = matrixPermissions(read, reader)

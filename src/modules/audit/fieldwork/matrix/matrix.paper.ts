@@ -13,9 +13,9 @@ import {
   matrixRiskThresholds,
 } from './matrix.ts'
 import {
-  currentResultNote,
   formatControlDetails,
-  listGapCaveats,
+  getControlTestNote,
+  listControlGapNotes,
   listMatrixRowFindings,
   matrixRiskBadge,
 } from './matrix-text.ts'
@@ -32,11 +32,11 @@ const formatNumberList = (label: string, numbers: readonly number[]) =>
 
 function resultCell(row: MatrixRow, status: MatrixControlStatus | 'unrecorded', findings: MatrixPageData['findings']) {
   const numbers = listMatrixRowFindings(row, findings).map(({number}) => number)
-  const text = [t(`matrix.standing.${status}`), currentResultNote(row)].filter(Boolean).join(': ')
+  const text = [t(`matrix.standing.${status}`), getControlTestNote(row)].filter(Boolean).join(': ')
   return multilineCell(
     text,
     formatNumberList('ข้อตรวจพบที่', numbers),
-    ...listGapCaveats(row, findings, t).map(parenthesise),
+    ...listControlGapNotes(row, findings, t).map(parenthesise),
   )
 }
 
@@ -44,7 +44,7 @@ function resultCell(row: MatrixRow, status: MatrixControlStatus | 'unrecorded', 
  * Builds the printed matrix table. With `results`, adds a column with each row's test result and linked findings. Pass
  * null for the engagement plan.
  */
-export function matrixBlocks(
+export function buildMatrixPrintBlocks(
   {matrix, procedures}: Pick<EngagementFile, 'matrix' | 'procedures'>,
   results: Pick<MatrixPageData, 'findings'> | null,
 ): DocumentBlock[] {
@@ -109,7 +109,7 @@ export function formatMatrixSummary(matrix: readonly MatrixRow[]): string {
  * Builds the report's section on the matrix: the counts, and the control gaps with their risk levels. The agency and
  * other readers see nothing else of the matrix. Empty if the engagement has no matrix.
  */
-export function controlGapBlocks({matrix, findings}: MatrixPageData): DocumentBlock[] {
+export function buildControlGapReportSection({matrix, findings}: MatrixPageData): DocumentBlock[] {
   if (matrix.length === 0) return []
   const rows = listControlGaps(matrix).map((row) => [
     multilineCell(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${calculateMatrixRiskLevel(row).level}`)})`),

@@ -6,8 +6,8 @@ import {findingTitleField, officeValueOptions, severityField} from '../../follow
 import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import {hasReachedState} from '../engagement/engagement.ts'
-import {matrixSheet} from '../engagement/engagement-plan.paper.ts'
-import {type EngagementWithFile, loadRequestedEngagement} from '../programme/programme-loaders.ts'
+import {buildRiskMatrixPrintout} from '../engagement/engagement-plan.paper.ts'
+import {type EngagementWithDetails, loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {canInspectFindings} from '../team/finding-access.ts'
 import {isBarredByImpairment} from '../team/unimpaired.ts'
 import {saveMatrixRowToLibrary} from './library/library.actions.ts'
@@ -23,14 +23,14 @@ import {
 } from './matrix.actions.ts'
 import {matrixRowFields, validateControlDetails} from './matrix.fields.ts'
 import {type MatrixPageInput, matrixPage, matrixRowPage} from './matrix.page.ts'
-import {earlierMatrices, listEngagementsWithMatrix} from './matrix.store.ts'
+import {listEngagementsWithMatrix, loadRelatedEarlierMatrices} from './matrix.store.ts'
 import {controlTestResults, type MatrixRow, matrixPath, matrixRowPath} from './matrix.ts'
 import {
-  loadMatrixFile,
+  assertMatrixEditable,
+  createMatrixFormGroup,
+  loadEngagementForMatrix,
   loadMatrixForEditing,
   matrixCrumbs,
-  matrixForms,
-  requireMatrixOpen,
   requireMatrixRow,
 } from './matrix-loaders.ts'
 import {findingLink, matrixRowLink} from './matrix-text.ts'
@@ -38,18 +38,18 @@ import {findingLink, matrixRowLink} from './matrix-text.ts'
 const base = matrixPath(':id')
 const rowRoute = `${base}/rows/:row`
 
-type RowRead = EngagementWithFile & {row: MatrixRow}
+type RowRead = EngagementWithDetails & {row: MatrixRow}
 
 /** The matrix of an engagement: its rows, their results and their findings. */
 export function matrixRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showMatrix(ctx, deps))
   router.get(`${base}/print`, (ctx) => showPrint(ctx, deps))
 
-  const form = matrixForms(router, deps)
+  const form = createMatrixFormGroup(router, deps)
   const rowForm = {
-    requireOpen: requireMatrixOpen,
+    requireOpen: assertMatrixEditable,
     fields: matrixRowFields,
-    widgets: (read: EngagementWithFile, t: Translate, ctx: Ctx) => rowWidgets(ctx, deps, read, t),
+    widgets: (read: EngagementWithDetails, t: Translate, ctx: Ctx) => rowWidgets(ctx, deps, read, t),
     check: validateControlDetails,
   }
   const ofRow = {
@@ -100,7 +100,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     path: `${rowRoute}/result`,
     ...ofRow,
     requireOpen(read) {
-      requireMatrixOpen(read)
+      assertMatrixEditable(read)
       if (!hasReachedState(read.engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
       if (read.row.control === null) throw conflict('matrix.problem.nothingToTest')
     },
@@ -118,7 +118,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     postTo: `${rowRoute}/findings`,
     ...ofRow,
     requireOpen(read) {
-      requireMatrixOpen(read)
+      assertMatrixEditable(read)
       if (!acceptsDraftFindings(read.engagement)) throw conflict('finding.problem.notNow')
     },
     fields: {title: findingTitleField, severity: severityField},
@@ -132,7 +132,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
   })
   form('link', {
     path: `${base}/findings`,
-    requireOpen: requireMatrixOpen,
+    requireOpen: assertMatrixEditable,
     fields: {findingId: field.reference(), rowId: field.reference()},
     widgets({file}, t) {
       const standing = file.findings.filter(({state}) => state !== 'withdrawn')
@@ -175,7 +175,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
   router.get(`${base}/rows/:row`, (ctx) => showRow(ctx, deps))
 }
 
-async function rowWidgets(ctx: Ctx, {db}: Deps, {engagement, file}: EngagementWithFile, t: Translate) {
+async function rowWidgets(ctx: Ctx, {db}: Deps, {engagement, file}: EngagementWithDetails, t: Translate) {
   const {matrix, small, procedures} = file
   const {inUse} = await loadMatrixLibrary(db, ctx.state.caller.ability, engagement.unitId)
   const objectives = [...small.objective.map(({words}) => words ?? ''), ...matrix.map(({objective}) => objective)]
@@ -192,14 +192,14 @@ async function rowWidgets(ctx: Ctx, {db}: Deps, {engagement, file}: EngagementWi
 }
 
 async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixPageInput> {
-  const read = await loadMatrixFile(ctx, deps)
+  const read = await loadEngagementForMatrix(ctx, deps)
   const {engagement} = read
   const {ability, actor} = ctx.state.caller
   // Peer reviewers and external assessors may read only this engagement, not earlier engagements.
   const readsAll = can(ability, 'read', 'MatrixTemplate', engagement)
   return {
     ...read,
-    earlier: readsAll ? await earlierMatrices(deps.db, engagement) : [],
+    earlier: readsAll ? await loadRelatedEarlierMatrices(deps.db, engagement) : [],
     barred: await isBarredByImpairment(deps.db, engagement, actor.officialId, deps.clock.today()),
   }
 }
@@ -216,7 +216,7 @@ async function showRow(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await loadMatrixFile(ctx, deps)
-  const sheet = await matrixSheet(deps, read, canInspectFindings(ctx.state.caller.ability, read.engagement))
+  const read = await loadEngagementForMatrix(ctx, deps)
+  const sheet = await buildRiskMatrixPrintout(deps, read, canInspectFindings(ctx.state.caller.ability, read.engagement))
   await showDocument(ctx, deps, 'audit/matrix/print', sheet)
 }

@@ -93,7 +93,7 @@ export type EarlierMatrix = EarlierEngagement & {same: 'thing' | 'title' | 'agen
  * Loads up to three earlier matrices: the latest for the same auditable area, the latest with the same title, and the
  * latest at the same agency.
  */
-export async function earlierMatrices(db: Reader, engagement: EngagementTable): Promise<EarlierMatrix[]> {
+export async function loadRelatedEarlierMatrices(db: Reader, engagement: EngagementTable): Promise<EarlierMatrix[]> {
   const latest = earlierEngagementQuery(db, engagement, 'matrixRow')
   const all = [
     {same: 'thing', found: await findEarlierAuditOfSubject(db, engagement, 'matrixRow')},
@@ -117,8 +117,8 @@ export const listEngagementsWithMatrix = (db: Reader, engagement: EngagementTabl
  * Loads the matrices offered for copying: that of the earlier engagement `from` if given, or else those of the most
  * closely related engagements.
  */
-export async function matricesToCopy(db: Reader, engagement: EngagementTable, from: string | undefined) {
+export async function loadMatricesToCopy(db: Reader, engagement: EngagementTable, from: string | undefined) {
   const chosen = from && (await listEngagementsWithMatrix(db, engagement)).find(({id}) => id === from)
-  if (!chosen) return earlierMatrices(db, engagement)
+  if (!chosen) return loadRelatedEarlierMatrices(db, engagement)
   return [{...chosen, same: 'chosen', matrix: await loadEngagementMatrix(db, chosen.id)} satisfies EarlierMatrix]
 }

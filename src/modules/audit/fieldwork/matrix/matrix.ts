@@ -111,7 +111,7 @@ export const listRetractedRowFindings = ({findingIds}: MatrixRow, findings: read
  * being issued. The rating may have depended on that finding, so it must be recorded again before the report is
  * submitted.
  */
-export const isTestResultInDoubt = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
+export const reliesOnRetractedFinding = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
   (row.result === 'failed' || row.result === 'in-part') && listRetractedRowFindings(row, findings).length > 0
 
 /** Whether a row describes a test but is linked to no procedure of the work programme. */
@@ -121,7 +121,7 @@ export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test
  * Returns the matrix content that the work programme's sign-offs cover. Test results and findings are added later, and
  * are excluded.
  */
-export const signedMatrixContent = (matrix: readonly MatrixRow[]) =>
+export const getMatrixContentForSignOff = (matrix: readonly MatrixRow[]) =>
   matrix.map((row) => ({id: row.id, ...pickMatrixRowContent(row), procedures: row.procedureIds.toSorted()}))
 
 export const matrixRowAuthorIds = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => readJson(hands)

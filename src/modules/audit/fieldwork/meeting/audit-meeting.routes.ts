@@ -10,7 +10,7 @@ import {
   confirmButton,
   formGroup,
   getPageReader,
-  type PersonalReader,
+  type PageReaderWithActor,
   pageHead,
   type Routes,
   withdrawalButton,
@@ -25,8 +25,8 @@ import {
   assertCanWorkOnEngagement,
   canWorkOnEngagement,
   crumbsToEngagement,
-  type EngagementWithFile,
-  loadEngagementWithFile,
+  type EngagementWithDetails,
+  loadEngagementWithDetails,
   loadRequestedEngagement,
 } from '../programme/programme-loaders.ts'
 import {auditMeetingWithdrawal, changeAuditMeeting, recordAuditMeeting} from './audit-meeting.actions.ts'
@@ -64,9 +64,9 @@ async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMee
 const blank = '                                              '
 
 function meetingsPage(
-  {engagement, file}: EngagementWithFile,
+  {engagement, file}: EngagementWithDetails,
   rows: readonly AuditMeetingTable[],
-  reader: PersonalReader,
+  reader: PageReaderWithActor,
 ) {
   const {t} = reader
   const works = canWorkOnEngagement(file, reader)
@@ -173,7 +173,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
 }
 
 async function loadMeetings(ctx: Ctx, deps: Deps) {
-  const data = await loadEngagementWithFile(ctx, deps)
+  const data = await loadEngagementWithDetails(ctx, deps)
   const rows = await listAuditMeetings(deps.db, data.engagement.id)
   return meetingsPage(data, rows, getPageReader(ctx, deps))
 }

@@ -2,22 +2,25 @@ import type {Translate} from '#core'
 import {confirmButton} from '#web'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {CrossReferenceTable} from '../engagement/tables.ts'
-import type {ReferenceEnd} from './cross-reference.store.ts'
+import type {CrossReferencedRecord} from './cross-reference.store.ts'
 import {workingPaperPath} from './working-paper.ts'
 
-type CrossReferencePageData = {references: readonly CrossReferenceTable[]; ends: ReadonlyMap<string, ReferenceEnd>}
+type CrossReferencePageData = {
+  references: readonly CrossReferenceTable[]
+  ends: ReadonlyMap<string, CrossReferencedRecord>
+}
 
 /** Returns the path under which the cross-references of a working paper or finding are managed. */
 export const referencesPath = (engagementId: string, fromId: string): string =>
   `${engagementPath(engagementId)}/references/${fromId}`
 
 /** Returns the path of the page that shows a cross-referenced working paper, finding or piece of evidence. */
-export const referenceEndPath = (end: ReferenceEnd, engagementId: string): string =>
+export const crossReferencedRecordPath = (end: CrossReferencedRecord, engagementId: string): string =>
   end.kind === 'finding'
     ? `/audit/findings/${end.id}`
     : `${workingPaperPath({engagementId, id: end.paperId ?? end.id})}${end.kind === 'evidence' ? '#evidence' : ''}`
 
-export const formatReferenceEnd = ({kind, label, title}: ReferenceEnd, t: Translate): string =>
+export const formatCrossReferencedRecord = ({kind, label, title}: CrossReferencedRecord, t: Translate): string =>
   t(`paper.link.${kind}`, {label, title})
 
 type CurrentRecord = {
@@ -42,8 +45,8 @@ export function buildCrossReferenceItems(
     if (!other) return []
     return {
       id: other.id,
-      label: formatReferenceEnd(other, t),
-      href: referenceEndPath(other, engagementId),
+      label: formatCrossReferencedRecord(other, t),
+      href: crossReferencedRecordPath(other, engagementId),
       through: through ? through.title : null,
       replaced: other.replaced || through?.replaced ? t('paper.link.replaced') : null,
       removal:
@@ -52,7 +55,7 @@ export function buildCrossReferenceItems(
               {
                 action: `${referencesPath(engagementId, id)}/${other.id}/removal`,
                 label: t('paper.link.remove'),
-                what: t('paper.link.removeWhat', {what: formatReferenceEnd(other, t)}),
+                what: t('paper.link.removeWhat', {what: formatCrossReferencedRecord(other, t)}),
               },
               t,
             )

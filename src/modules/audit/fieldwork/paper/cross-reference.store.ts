@@ -7,7 +7,7 @@ type EndKind = CrossReferenceTable['toKind']
  * The working paper, finding or evidence at one end of a cross-reference. `label` is its reference number. `paperId` is
  * the working paper whose page shows it, if any.
  */
-export type ReferenceEnd = {
+export type CrossReferencedRecord = {
   kind: EndKind
   id: string
   label: string
@@ -21,12 +21,12 @@ export type ReferenceEnd = {
  * Lists an engagement's working papers, findings and evidence that the user may see and cross-reference. `only` limits
  * the list to the given ids.
  */
-export async function listReferenceEnds(
+export async function listReferenceableRecords(
   db: Reader,
   ability: Ability,
   engagementId: string,
   only: readonly string[] | null = null,
-): Promise<ReferenceEnd[]> {
+): Promise<CrossReferencedRecord[]> {
   if (only?.length === 0) return []
   const papers = await db
     .selectFrom('workingPaper')

@@ -6,9 +6,9 @@ import {removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import type {EvidenceTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
-import {evidence, findEvidenceByHash, listAgencySentFiles, setReplacedBy} from './evidence.store.ts'
+import {evidence, findEvidenceByHash, listAgencySentFiles, setEvidenceReplacedBy} from './evidence.store.ts'
 import {formatEvidenceOrigin, maxAgencyFiles} from './evidence-sent.ts'
-import {lockPaperForWriting, updatePaperAsDraft} from './working-paper.actions.ts'
+import {lockWorkingPaperForEditing, updateWorkingPaperAsDraft} from './working-paper.actions.ts'
 import {listWorkingPaperSignOffs} from './working-paper.store.ts'
 import {signatureCoversEvidence} from './working-paper.ts'
 
@@ -51,14 +51,14 @@ async function saveEvidence(
   }
   if (replaced) {
     const before = {file: replaced.name, sha256: replaced.sha256, edition: replaced.edition}
-    await setReplacedBy(tx.db, replaced.id, await evidence.add(tx, row, 'evidence-replaced', {before}))
+    await setEvidenceReplacedBy(tx.db, replaced.id, await evidence.add(tx, row, 'evidence-replaced', {before}))
   } else await evidence.add(tx, row, 'evidence-added')
-  await updatePaperAsDraft(tx, paper)
+  await updateWorkingPaperAsDraft(tx, paper)
 }
 
 /** @throws Refusal invalid at `file`: not an accepted type, too large, or already in the engagement */
 export async function addEvidence(tx: Tx, engagementId: string, paperId: string, upload: Upload): Promise<void> {
-  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
+  const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
   await saveEvidence(tx, paper, upload, null)
 }
 
@@ -67,8 +67,13 @@ export async function addEvidence(tx: Tx, engagementId: string, paperId: string,
  * @throws Refusal invalid at `sent`: no file is selected, or a file is not available to this engagement or is already
  * evidence in it
  */
-export async function useAsEvidence(tx: Tx, engagementId: string, paperId: string, ids: string[]): Promise<void> {
-  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
+export async function attachAgencyFilesAsEvidence(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  ids: string[],
+): Promise<void> {
+  const {engagement, paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
   if (ids.length === 0) throw invalidField('sent', 'form.choiceRequired')
   const known = ids.length <= maxAgencyFiles && ids.every((id) => idPattern.test(id))
   const files = known ? await listAgencySentFiles(tx.db, engagement, {ids}) : []
@@ -80,7 +85,7 @@ export async function useAsEvidence(tx: Tx, engagementId: string, paperId: strin
     const row = {engagementId, unitId: paper.unitId, paperId, fileId, name, edition: 1, sha256, origin}
     await evidence.add(tx, {...row, originWords: formatEvidenceOrigin(file, engagementId, 'th')}, 'evidence-added')
   }
-  await updatePaperAsDraft(tx, paper)
+  await updateWorkingPaperAsDraft(tx, paper)
 }
 
 /** Replaces an evidence file with a new version. The old version and its cross-references are kept. */
@@ -91,7 +96,7 @@ export async function replaceEvidence(
   evidenceId: string,
   upload: Upload,
 ): Promise<void> {
-  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
+  const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
   const old = await evidence.locked(tx, evidenceId, null, {paperId})
   if (old.replacedById !== null) throw conflict('paper.problem.replacedAlready')
   await saveEvidence(tx, paper, upload, old)
@@ -102,14 +107,14 @@ export async function replaceEvidence(
  * current again.
  */
 export async function removeEvidence(tx: Tx, engagementId: string, paperId: string, evidenceId: string): Promise<void> {
-  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
+  const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
   const row = await evidence.locked(tx, evidenceId, null, {paperId})
   if (row.replacedById !== null) throw conflict('paper.problem.replacedAlready')
   if ((await listWorkingPaperSignOffs(tx.db, paperId)).some((signature) => signatureCoversEvidence(signature, row.id)))
     throw conflict('paper.problem.signatureRests')
   await deleteReferencesTo(tx.db, engagementId, row.id)
-  if (row.replacesId !== null) await setReplacedBy(tx.db, row.replacesId, null)
+  if (row.replacesId !== null) await setEvidenceReplacedBy(tx.db, row.replacesId, null)
   await evidence.remove(tx, row, 'evidence-removed')
   if (row.origin === null) await removeFile(tx, row.fileId)
-  await updatePaperAsDraft(tx, paper)
+  await updateWorkingPaperAsDraft(tx, paper)
 }

@@ -16,7 +16,7 @@ export const evidence = withEvents('evidence', {
   unlogged: ['engagementId', 'fileId', 'replacesId', 'replacedById'],
 })
 
-export const setReplacedBy = (db: Writer, id: string, replacedById: string | null) =>
+export const setEvidenceReplacedBy = (db: Writer, id: string, replacedById: string | null) =>
   db.updateTable('evidence').set({replacedById}).where('id', '=', id).execute()
 
 /** Finds evidence in the engagement with the same content hash, together with its working paper. */

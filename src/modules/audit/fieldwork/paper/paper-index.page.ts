@@ -6,18 +6,23 @@ import type {EngagementHeader} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
-import {type ListedWorkingPaper, papersPageSize} from './paper-list.store.ts'
-import {papersReadOnlyReason, workingPaperPath, workingPaperStates, workingPapersPath} from './working-paper.ts'
+import {type ListedWorkingPaper, workingPapersPageSize} from './paper-list.store.ts'
+import {
+  getWorkingPaperReadOnlyReason,
+  workingPaperPath,
+  workingPaperStates,
+  workingPapersPath,
+} from './working-paper.ts'
 
 /** The filter of the working paper list, as it appears in the query string. `notes` and `mine` are `yes` or absent. */
-export type PaperFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}
+export type WorkingPaperFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}
 
 type IndexRead = {
   engagement: EngagementHeader
   writes: boolean
   rows: ListedWorkingPaper[]
   counts: Record<WorkingPaperTable['state'], number>
-  filter: PaperFilter
+  filter: WorkingPaperFilter
   onFirst: boolean
 }
 
@@ -40,10 +45,11 @@ export function workingPapersPage({engagement, writes, rows, counts, filter, onF
   const {t} = reader
   const path = workingPapersPath(engagement.id)
   const fields = Object.entries(filter)
-  const shown = rows.slice(0, papersPageSize)
+  const shown = rows.slice(0, workingPapersPageSize)
   const last = shown.at(-1)
-  const next = rows.length > papersPageSize && last ? withQuery(path, {...filter, after: last.referenceKey}) : null
-  const why = papersReadOnlyReason(engagement)
+  const next =
+    rows.length > workingPapersPageSize && last ? withQuery(path, {...filter, after: last.referenceKey}) : null
+  const why = getWorkingPaperReadOnlyReason(engagement)
   const total = workingPaperStates.reduce((sum, state) => sum + counts[state], 0)
   return {
     title: t('paper.title'),
@@ -79,14 +85,14 @@ export function workingPapersPage({engagement, writes, rows, counts, filter, onF
 /** Caches the filter form's fields, which have few variants and are identical for all users. */
 const cachedFields = createObjectCache<Translate, ReturnType<typeof makeFields>>(50)
 
-function buildFilters(action: string, filter: PaperFilter, t: Translate) {
+function buildFilters(action: string, filter: WorkingPaperFilter, t: Translate) {
   const {procedure, ...chosen} = filter
   const hiddenFields = procedure ? [{name: 'procedure', value: procedure}] : []
   const fields = cachedFields(t, Object.entries(chosen).join(), () => makeFields(chosen, t))
   return {action, count: Object.keys(filter).length, keep: hiddenFields, fields}
 }
 
-const makeFields = (chosen: Omit<PaperFilter, 'procedure'>, t: Translate) =>
+const makeFields = (chosen: Omit<WorkingPaperFilter, 'procedure'>, t: Translate) =>
   formModel(
     {
       submission: null,

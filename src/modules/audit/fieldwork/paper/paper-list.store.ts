@@ -42,7 +42,7 @@ export type ListedWorkingPaper = Pick<
  * The filter for listing working papers. `mine` is the preparer's account id, `notes` keeps only papers with open
  * review notes, and `unitId` is the engagement's audit unit. Absent filters add no condition.
  */
-export type PapersQuery = {
+export type WorkingPaperListQuery = {
   engagementId: string
   unitId: string
   state?: WorkingPaperTable['state'] | undefined
@@ -54,7 +54,14 @@ export type PapersQuery = {
 
 type Condition = readonly [text: string, ...values: string[]]
 
-function buildConditions({engagementId, state, mine, procedure, notes: open, after}: Omit<PapersQuery, 'unitId'>) {
+function buildConditions({
+  engagementId,
+  state,
+  mine,
+  procedure,
+  notes: open,
+  after,
+}: Omit<WorkingPaperListQuery, 'unitId'>) {
   const ifPresent = (text: string, value: string | undefined): Condition[] =>
     value === undefined ? [] : [[text, value]]
   const all: Condition[] = [
@@ -81,20 +88,20 @@ const buildListQuery = (db: Reader, where: string, limit: number) =>
     ),
   )
 
-export const papersPageSize = 50
+export const workingPapersPageSize = 50
 
 /** Lists one page of working papers after the sort key `query.after`, plus one extra row if there is a next page. */
 export async function listWorkingPapers(
   db: Reader,
   ability: Ability,
-  query: PapersQuery,
+  query: WorkingPaperListQuery,
 ): Promise<ListedWorkingPaper[]> {
   if (!canOnMatchingRows(ability, 'read', 'WorkingPaper', query)) return []
   const {where, values} = buildConditions(query)
-  return runConcatenatedQuery(db, buildListQuery(db, where, papersPageSize + 1), values)
+  return runConcatenatedQuery(db, buildListQuery(db, where, workingPapersPageSize + 1), values)
 }
 
-type EngagementScope = Pick<PapersQuery, 'engagementId' | 'unitId'>
+type EngagementScope = Pick<WorkingPaperListQuery, 'engagementId' | 'unitId'>
 
 /** Lists all working papers of an engagement, for the printed index. */
 export async function listAllWorkingPapers(

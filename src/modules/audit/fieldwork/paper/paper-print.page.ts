@@ -11,7 +11,7 @@ import {
   toBlockViews,
   toDocumentView,
 } from '#services/approvals'
-import {formatDay, typedBlocks} from '#thai'
+import {formatDay, parseTextIntoBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
 import {formatSampleSummary, shortHash} from './paper-signature.page.ts'
@@ -20,7 +20,7 @@ import {parseStoredSample, type Sample} from './sample.ts'
 import {
   formatAddenda,
   parseAttachedResults,
-  serialiseSignedPaperContent,
+  serialiseWorkingPaperForSigning,
   workingPaperPath,
   workingPapersPath,
   workingPaperTextFields,
@@ -40,7 +40,7 @@ export function buildWorkingPaperPrint(read: WorkingPaperDetails, unitName: stri
   const {engagement, paper} = read
   const addenda = formatAddenda(paper, t).flatMap((each) => [
     headingBlock(t('auditCorrection.addendum.one')),
-    ...typedBlocks(each.text),
+    ...parseTextIntoBlocks(each.text),
     textBlock(each.origin),
   ])
   return {
@@ -62,7 +62,7 @@ export function buildWorkingPaperPrint(read: WorkingPaperDetails, unitName: stri
  * sign-off is a blank line to sign by hand.
  */
 function signatureLines({paper, evidence, signatures}: WorkingPaperDetails) {
-  const now = serialiseSignedPaperContent(paper, evidence)
+  const now = serialiseWorkingPaperForSigning(paper, evidence)
   return (['preparer', 'reviewer'] as const).map((role) => {
     const reached = role === 'preparer' ? paper.state !== 'draft' : paper.state === 'reviewed'
     const found = reached ? signatures.findLast((each) => each.role === role && each.content === now) : undefined
@@ -84,7 +84,7 @@ function buildBodyBlocks({paper, procedure, evidence, references, ends, notes}: 
   )
   const parts = workingPaperTextFields.flatMap((part) => [
     headingBlock(t(`paper.${part}`)),
-    ...typedBlocks(paper[part] ?? '-'),
+    ...parseTextIntoBlocks(paper[part] ?? '-'),
     ...(part === 'source' && sample ? [headingBlock(t('paper.sample.one')), ...sampleBlocks(sample)] : []),
   ])
   return [
@@ -131,7 +131,11 @@ const noteTable = (notes: WorkingPaperDetails['notes']): DocumentBlock => ({
   ]),
 })
 
-export function buildPaperIndexPrint(engagement: EngagementRow, rows: readonly ListedWorkingPaper[], unitName: string) {
+export function buildWorkingPaperIndexPrint(
+  engagement: EngagementRow,
+  rows: readonly ListedWorkingPaper[],
+  unitName: string,
+) {
   return {
     title: t('paper.index'),
     crumbs: [],

@@ -12,7 +12,7 @@ import {workingPaperAuthorIds} from './working-paper.ts'
  * Loads the data that decides who may review a working paper, with a constant number of queries. Auditors whose
  * objectivity is impaired in this engagement are left out.
  */
-export async function loadPaperReviewParams(
+export async function loadWorkingPaperReviewParams(
   db: Reader,
   engagement: EngagementTable,
   paper: WorkingPaperTable,

@@ -6,11 +6,11 @@ import {formGroup, type Routes} from '#web'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
-import {loadPaperWithEngagement, type WorkingPaperDetails} from './read-paper.ts'
+import {loadWorkingPaperWithEngagement, type WorkingPaperDetails} from './read-paper.ts'
 import {workingPaperPath} from './working-paper.ts'
 
-export const papersRoute = `${engagementsPath}/:id/papers`
-export const paperRoute = `${papersRoute}/:paperId`
+export const workingPapersRoute = `${engagementsPath}/:id/papers`
+export const workingPaperRoute = `${workingPapersRoute}/:paperId`
 
 /**
  * Replaces the current names of the audit unit and the audited agency with the names they had when the preparer signed
@@ -22,8 +22,8 @@ export async function withNamesAtSigning(deps: Deps, read: WorkingPaperDetails) 
   return {read: {...read, engagement: await withAgencyNameOn(deps.db, read.engagement, day)}, unitName}
 }
 
-export const crumbsToPaper = (
-  {engagement, paper}: Awaited<ReturnType<typeof loadPaperWithEngagement>>,
+export const buildWorkingPaperCrumbs = (
+  {engagement, paper}: Awaited<ReturnType<typeof loadWorkingPaperWithEngagement>>,
   t: Translate,
 ) => [
   ...workingPaperListCrumbs(engagement, t),
@@ -37,6 +37,6 @@ export const workingPaperForms = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'paper',
     flashOf: (name) => `paper.said.${name}`,
-    load: (ctx) => loadPaperWithEngagement(ctx, deps),
-    above: crumbsToPaper,
+    load: (ctx) => loadWorkingPaperWithEngagement(ctx, deps),
+    above: buildWorkingPaperCrumbs,
   })

@@ -8,11 +8,11 @@ import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {composeActions} from '../stage/compose.ts'
 import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
-import {requireUnimpaired} from '../team/unimpaired.ts'
+import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {addEvidence} from './evidence.actions.ts'
-import {loadPaperReviewParams} from './paper-review.ts'
+import {loadWorkingPaperReviewParams} from './paper-review.ts'
 import {insertSignOff, reviewNotes} from './sign-off.store.ts'
-import {lockEngagementForPapers, lockPaperForWriting, lockWorkingPaper} from './working-paper.actions.ts'
+import {lockEngagementForWorkingPapers, lockWorkingPaper, lockWorkingPaperForEditing} from './working-paper.actions.ts'
 import {
   listReviewNotes,
   listWorkingPaperEvidence,
@@ -22,9 +22,9 @@ import {
 import {
   canClearReviewNote,
   missingWorkingPaperParts,
-  paperSelfCheckItems,
-  serialiseSignedPaperContent,
+  serialiseWorkingPaperForSigning,
   workingPaperAuthorIds,
+  workingPaperSelfReviewChecklist,
 } from './working-paper.ts'
 
 type Signing = Pick<SignOffTable, 'role' | 'way'> & Partial<Pick<SignOffTable, 'checklist' | 'note'>>
@@ -40,7 +40,7 @@ async function saveSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing)
     subject: 'paper',
     subjectId: id,
     signedVersion: version,
-    content: serialiseSignedPaperContent(paper, await listWorkingPaperEvidence(tx.db, id)),
+    content: serialiseWorkingPaperForSigning(paper, await listWorkingPaperEvidence(tx.db, id)),
   })
 }
 
@@ -55,8 +55,8 @@ export async function signWorkingPaper(
   paperId: string,
   {version}: {version: number},
 ): Promise<void> {
-  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
-  await requireUnimpaired(tx, engagement)
+  const {engagement, paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, version)
+  await assertAuditorIndependent(tx, engagement)
   if (!workingPaperAuthorIds(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
   if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
   if (missingWorkingPaperParts(paper).length > 0) throw conflict('paper.problem.incomplete')
@@ -81,20 +81,20 @@ export async function reviewWorkingPaper(
   paperId: string,
   {version, note, checklist}: Review,
 ): Promise<void> {
-  const engagement = await lockEngagementForPapers(tx, engagementId, 'review')
+  const engagement = await lockEngagementForWorkingPapers(tx, engagementId, 'review')
   const paper = await lockWorkingPaper(tx, engagement, paperId, version)
-  await requireUnimpaired(tx, engagement)
+  await assertAuditorIndependent(tx, engagement)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
   const method = findAvailableReviewMethod(
-    await loadPaperReviewParams(tx.db, engagement, paper, tx.today),
+    await loadWorkingPaperReviewParams(tx.db, engagement, paper, tx.today),
     tx.actor.accountId,
   )
   if (method === null) throw forbidden('paper.problem.noWay')
   // In a self-check ('second-look'), an auditor reviews their own working paper. Authors never have the 'review'
   // permission on their own paper, so the 'work' permission is required instead.
   tx.require(method === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
-  if (method === 'second-look' && paperSelfCheckItems.some((key) => !checklist.includes(key)))
+  if (method === 'second-look' && workingPaperSelfReviewChecklist.some((key) => !checklist.includes(key)))
     throw invalidField('checklist', 'paper.problem.checklist')
   const open = (await listReviewNotes(tx.db, paperId)).filter(({clearedAt}) => clearedAt === null).length
   if (open > 0) throw new Refusal('conflict', {key: 'paper.problem.notesOpen', values: {count: open}})
@@ -111,7 +111,7 @@ export async function reviewWorkingPaper(
 
 /** Throws a conflict unless the preparer's signature covers the working paper's current content. */
 async function assertSignatureCurrent(tx: Tx, paper: WorkingPaperTable): Promise<void> {
-  const content = serialiseSignedPaperContent(paper, await listWorkingPaperEvidence(tx.db, paper.id))
+  const content = serialiseWorkingPaperForSigning(paper, await listWorkingPaperEvidence(tx.db, paper.id))
   const signed = (await listWorkingPaperSignOffs(tx.db, paper.id)).findLast(({role}) => role === 'preparer')
   if (signed?.content !== content) throw conflict('paper.problem.notSigned')
 }
@@ -148,10 +148,10 @@ export async function attachEvidenceAndSign(
  * in preparing it.
  */
 async function lockPaperForReview(tx: Tx, engagementId: string, paperId: string) {
-  const engagement = await lockEngagementForPapers(tx, engagementId, 'review')
+  const engagement = await lockEngagementForWorkingPapers(tx, engagementId, 'review')
   const paper = await lockWorkingPaper(tx, engagement, paperId, null)
   tx.require('review', 'WorkingPaper', paper)
-  const params = await loadPaperReviewParams(tx.db, engagement, paper, tx.today)
+  const params = await loadWorkingPaperReviewParams(tx.db, engagement, paper, tx.today)
   return {paper, reviewer: isReviewer(params, tx.actor.accountId)}
 }
 
@@ -186,7 +186,7 @@ export async function answerReviewNote(
   noteId: string,
   {answer, version}: {answer: string; version: number},
 ): Promise<void> {
-  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
+  const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
   const row = await lockOpenNote(tx, paper, noteId, version)
   if (row.notedBy === tx.actor.accountId) throw forbidden('paper.problem.ownNote')
   await reviewNotes.change(tx, row, {answer, answeredByName: tx.actor.name, answeredAt: tx.now}, 'answered')

@@ -7,7 +7,7 @@ import type {Sample} from './sample.ts'
 import {
   parseSignedContent,
   type SignedContent,
-  serialiseSignedPaperContent,
+  serialiseWorkingPaperForSigning,
   workingPaperTextFields,
 } from './working-paper.ts'
 
@@ -18,11 +18,11 @@ export const shortHash = (sha256: string): string => sha256.slice(0, 12)
  * Builds the list of a working paper's signatures, each with its method. A signature on an earlier version also shows
  * that version's content.
  */
-export function buildPaperSignatureRows(
+export function buildWorkingPaperSignatureRows(
   {paper, evidence, signatures}: Pick<WorkingPaperDetails, 'paper' | 'evidence' | 'signatures'>,
   t: Translate,
 ) {
-  const now = serialiseSignedPaperContent(paper, evidence)
+  const now = serialiseWorkingPaperForSigning(paper, evidence)
   return signatures.toReversed().map((signature) => {
     const isValid = signature.content === now && paper.state !== 'draft'
     return {

@@ -11,8 +11,8 @@ import {
 } from '../engagement/engagement.store.ts'
 import {isTeamMember} from '../team/team.store.ts'
 import {isBarredByImpairment} from '../team/unimpaired.ts'
-import {listCrossReferences, listReferenceEnds} from './cross-reference.store.ts'
-import {loadPaperReviewParams} from './paper-review.ts'
+import {listCrossReferences, listReferenceableRecords} from './cross-reference.store.ts'
+import {loadWorkingPaperReviewParams} from './paper-review.ts'
 import {
   listReviewNotes,
   listWorkingPaperEvidence,
@@ -21,16 +21,17 @@ import {
   visibleWorkingPaper,
   type WorkingPaperRow,
 } from './working-paper.store.ts'
-import {missingWorkingPaperParts, papersReadOnlyReason, workingPaperAuthorIds} from './working-paper.ts'
+import {getWorkingPaperReadOnlyReason, missingWorkingPaperParts, workingPaperAuthorIds} from './working-paper.ts'
 
 /** Loads the engagement named in the URL, and whether the user may currently edit its working papers. */
-export const loadEngagementForPapers = (ctx: Ctx, deps: Deps) => loadEngagementAccess(ctx, deps, visibleEngagement)
+export const loadEngagementForWorkingPapers = (ctx: Ctx, deps: Deps) =>
+  loadEngagementAccess(ctx, deps, visibleEngagement)
 
 /**
  * Loads only the header columns of the engagement named in the URL, and whether the user may currently edit its working
  * papers.
  */
-export const loadEngagementHeaderForPapers = (ctx: Ctx, deps: Deps) =>
+export const loadEngagementHeaderWithAccess = (ctx: Ctx, deps: Deps) =>
   loadEngagementAccess(ctx, deps, visibleEngagementHeader)
 
 async function loadEngagementAccess<E extends EngagementHeader>(
@@ -46,19 +47,19 @@ async function loadEngagementAccess<E extends EngagementHeader>(
   const ofTeam =
     can(ability, 'lead', 'Engagement', engagement) ||
     (works && (await isTeamMember(deps.db, id, actor.officialId, deps.clock.today())))
-  return {engagement, writes: works && ofTeam && papersReadOnlyReason(engagement) === null}
+  return {engagement, writes: works && ofTeam && getWorkingPaperReadOnlyReason(engagement) === null}
 }
 
-export type EngagementPaperAccess = {engagement: EngagementRow; writes: boolean}
+export type WorkingPaperEditAccess = {engagement: EngagementRow; writes: boolean}
 
 /**
  * Checks that the user may currently edit the engagement's working papers.
  * @throws Refusal forbidden, conflict, with the reason
  */
-export function assertCanEditPapers({engagement, writes}: EngagementPaperAccess, ctx: Ctx): void {
+export function assertCanEditWorkingPapers({engagement, writes}: WorkingPaperEditAccess, ctx: Ctx): void {
   if (writes) return
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  const why = papersReadOnlyReason(engagement)
+  const why = getWorkingPaperReadOnlyReason(engagement)
   throw why ? new Refusal('conflict', why) : forbidden('team.problem.notMember')
 }
 
@@ -67,8 +68,8 @@ export async function loadWorkingPaper(ctx: Ctx, deps: Deps, engagementId: strin
   return orNotFound(await visibleWorkingPaper(deps.db, ctx.state.caller.ability, engagementId, idParam(ctx, 'paperId')))
 }
 
-export async function loadPaperWithEngagement(ctx: Ctx, deps: Deps) {
-  const file = await loadEngagementForPapers(ctx, deps)
+export async function loadWorkingPaperWithEngagement(ctx: Ctx, deps: Deps) {
+  const file = await loadEngagementForWorkingPapers(ctx, deps)
   return {...file, paper: await loadWorkingPaper(ctx, deps, file.engagement.id)}
 }
 
@@ -80,7 +81,7 @@ export type WorkingPaperDetails = Awaited<ReturnType<typeof loadWorkingPaperDeta
  */
 export async function loadWorkingPaperDetails(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
-  const {engagement, writes, paper} = await loadPaperWithEngagement(ctx, deps)
+  const {engagement, writes, paper} = await loadWorkingPaperWithEngagement(ctx, deps)
   const evidence = await listWorkingPaperEvidence(db, paper.id)
   const references = await listCrossReferences(db, engagement.id, [paper.id, ...pluckIds(evidence)])
   const ends = [...new Set(references.flatMap(({fromId, toId}) => [fromId, toId]))]
@@ -92,11 +93,11 @@ export async function loadWorkingPaperDetails(ctx: Ctx, deps: Deps) {
     evidence,
     references,
     ends: new Map(
-      (await listReferenceEnds(db, ctx.state.caller.ability, engagement.id, ends)).map((end) => [end.id, end]),
+      (await listReferenceableRecords(db, ctx.state.caller.ability, engagement.id, ends)).map((end) => [end.id, end]),
     ),
     notes: await listReviewNotes(db, paper.id),
     signatures: await listWorkingPaperSignOffs(db, paper.id),
-    asked: await loadPaperReviewParams(db, engagement, paper, clock.today()),
+    asked: await loadWorkingPaperReviewParams(db, engagement, paper, clock.today()),
     procedure: procedures.find(({id}) => id === paper.procedureId) ?? null,
     unsigned: writes ? await findSigningObstacle(deps, ctx.state.caller.actor, {engagement, paper}) : null,
   }

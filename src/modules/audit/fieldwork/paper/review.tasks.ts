@@ -2,12 +2,15 @@ import {literalMessage} from '#services/briefing'
 import type {ReadTasks, Task} from '#services/tasks'
 import {programmePath} from '../programme/procedure.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
-import {listProgrammesWithSignOffs, papersToReview} from './to-review.store.ts'
+import {listProgrammesWithSignOffs, listWorkingPapersToReview} from './to-review.store.ts'
 import {workingPaperAuthorIds, workingPaperPath, workingPapersPath} from './working-paper.ts'
 
 export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
   const {accountId} = actor
-  const [signed, prepared] = await Promise.all([listProgrammesWithSignOffs(db, ability), papersToReview(db, ability)])
+  const [signed, prepared] = await Promise.all([
+    listProgrammesWithSignOffs(db, ability),
+    listWorkingPapersToReview(db, ability),
+  ])
   const programmes = signed.filter(
     (each) => programmeState(each) === 'submitted' && !programmePreparerIds(each).includes(accountId),
   )

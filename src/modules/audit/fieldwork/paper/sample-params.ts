@@ -1,7 +1,13 @@
 // Parses a sample's population from the form or from an uploaded workbook.
 
 import {invalidField} from '#lib'
-import {cleanCell, formatRowPositions, type ParsedTable, type TableForm, wordKey} from '#lib/tables'
+import {
+  cleanCell,
+  formatRowPositions,
+  type ImportTableDefinition,
+  normaliseForMatching,
+  type ParsedTable,
+} from '#lib/tables'
 import type {SampleInput} from './sample.fields.ts'
 import {maxPopulationLines, type Sample} from './sample.ts'
 
@@ -28,8 +34,8 @@ function withValidatedCount(
  * column if `heading` is empty. The import's name includes the heading, so that answers saved for one column are not
  * applied to another.
  */
-export const populationForm = (heading: string): TableForm => ({
-  name: `population:${wordKey(heading)}`,
+export const buildPopulationImportForm = (heading: string): ImportTableDefinition => ({
+  name: `population:${normaliseForMatching(heading)}`,
   maxRows: maxPopulationLines,
   columns: [{field: 'item', heading: heading || 'รายการที่ใช้สุ่ม', kind: 'any', needed: true, key: true, first: !heading}],
 })

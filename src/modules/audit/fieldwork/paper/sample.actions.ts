@@ -1,16 +1,16 @@
 import {type Caller, can, type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, orNotFound, readJson} from '#lib'
 import {buildAuditImportTarget} from '#lib/tables'
-import {agencyTarget} from '#modules/personnel'
+import {loadExpectedImportAgency} from '#modules/personnel'
 import type {ImportHandler, ImportParameters} from '#services/imports'
 import {calculatePlannedSampleSize} from '../../analytics/sampling/plan.fields.ts'
-import {findTickSheet, ownSampleKey, replaceTickSheet} from '../../analytics/sampling/tick-sheet.ts'
+import {findTickSheet, replaceTickSheet, workingPaperSampleKey} from '../../analytics/sampling/tick-sheet.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatSampleSummary} from './paper-signature.page.ts'
 import {drawSample, hashOfLines, parseStoredSample, type Sample} from './sample.ts'
-import {populationForm, populationFromTable, type SamplePopulation} from './sample-params.ts'
+import {buildPopulationImportForm, populationFromTable, type SamplePopulation} from './sample-params.ts'
 import type {WorkingPaperTable} from './tables.ts'
-import {lockPaperForWriting, updatePaperAsDraft} from './working-paper.actions.ts'
+import {lockWorkingPaperForEditing, updateWorkingPaperAsDraft} from './working-paper.actions.ts'
 import {visibleWorkingPaper, workingPapers} from './working-paper.store.ts'
 import {workingPaperPath} from './working-paper.ts'
 
@@ -23,7 +23,11 @@ type SampleParams = SamplePopulation & DrawOptions
  * values as JSON.
  * @throws Refusal not-found, forbidden
  */
-export async function populationIntake({db}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
+export async function createPopulationImportHandler(
+  {db}: Deps,
+  {ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler> {
   const {id = '', paperId = '', column = '', drawing = ''} = about
   const paper = orNotFound(await visibleWorkingPaper(db, ability, id, paperId))
   if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
@@ -32,8 +36,8 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Imp
     office: {area: 'audit', unitId: paper.unitId},
     from: {label: 'paper.sample.draw', href: `${workingPaperPath(paper)}/sample`},
     form: {
-      ...populationForm(column),
-      target: {...buildAuditImportTarget(fiscalYear), agency: await agencyTarget(db, agencyId)},
+      ...buildPopulationImportForm(column),
+      target: {...buildAuditImportTarget(fiscalYear), agency: await loadExpectedImportAgency(db, agencyId)},
     },
     atOnce: true,
     async take(tx, {name}, table) {
@@ -56,7 +60,7 @@ export async function drawWorkingPaperSample(
   const {lines, count} = params
   const size = params.size ?? calculatePlannedSampleSize('attribute', params.plan, count)
   if (size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
-  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
+  const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, version)
   const sample: Sample = {
     ...params,
     size,
@@ -65,7 +69,7 @@ export async function drawWorkingPaperSample(
     drawnOn: tx.today,
     drawnByName: tx.actor.name,
   }
-  await updatePaperAsDraft(tx, paper, {sample: JSON.stringify(sample), ...extendedSheet(paper, sample)})
+  await updateWorkingPaperAsDraft(tx, paper, {sample: JSON.stringify(sample), ...extendedSheet(paper, sample)})
   workingPapers.tell(tx, paper, 'sampled', {
     ...(paper.sample === null ? {} : {before: sampleEventPayload(readJson(paper.sample))}),
     after: sampleEventPayload(sample),
@@ -78,14 +82,17 @@ export async function drawWorkingPaperSample(
  * @throws Refusal conflict: the new sample lacks an item of the old sample
  */
 function extendedSheet(paper: WorkingPaperTable, sample: Sample) {
-  const sheet = findTickSheet(paper, ownSampleKey)
+  const sheet = findTickSheet(paper, workingPaperSampleKey)
   const before = parseStoredSample(paper.sample)
   if (!sheet || !before) return {}
   const numbers = new Set(sample.drawn.map(({number}) => number))
   const isSamePopulation = before.count === sample.count && before.populationHash === sample.populationHash
   if (!isSamePopulation || !before.drawn.every(({number}) => numbers.has(number)))
     throw conflict('sampling.problem.redraw')
-  return replaceTickSheet(paper, ownSampleKey, {...sheet, title: formatSampleSummary(sample, translator('th'))})
+  return replaceTickSheet(paper, workingPaperSampleKey, {
+    ...sheet,
+    title: formatSampleSummary(sample, translator('th')),
+  })
 }
 
 const sampleEventPayload = ({count, size, method, seed}: Sample) => ({

@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import {tableUploadField} from '#services/imports'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {samplingPlanFields} from '../../analytics/sampling/plan.fields.ts'
 import {maxPopulationLines, maxPopulationSize, sampleMethods} from './sample.ts'
 
@@ -47,7 +47,7 @@ export type SampleInput = Input<typeof sampleFields>
 
 /** Checks that the field required by the chosen type of population (count, list or workbook) is filled in. */
 export function checkPopulation({population, count, lines, file}: Partial<SampleInput>): Problem[] {
-  if (population === 'numbers' && !count) return [problemAt('count', 'form.required')]
-  if (population === 'list' && !lines?.length) return [problemAt('lines', 'form.required')]
-  return population === 'workbook' && !file ? [problemAt('file', 'form.required')] : []
+  if (population === 'numbers' && !count) return [buildFieldError('count', 'form.required')]
+  if (population === 'list' && !lines?.length) return [buildFieldError('lines', 'form.required')]
+  return population === 'workbook' && !file ? [buildFieldError('file', 'form.required')] : []
 }

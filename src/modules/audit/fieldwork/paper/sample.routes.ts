@@ -6,8 +6,8 @@ import {importPreviewOptions, receiveTable} from '#services/imports'
 import {type Ctx, callerWithSubmission, type FormResult, type Routes, sendWorkbook, translatorFor} from '#web'
 import {defaultSamplingPlan, toSamplingPlan, validateSamplingPlan} from '../../analytics/sampling/plan.fields.ts'
 import {buildSamplePrint} from './paper-print.page.ts'
-import {paperRoute, withNamesAtSigning, workingPaperForms} from './paper-route.ts'
-import {assertCanEditPapers, loadPaperWithEngagement, loadWorkingPaperDetails} from './read-paper.ts'
+import {withNamesAtSigning, workingPaperForms, workingPaperRoute} from './paper-route.ts'
+import {assertCanEditWorkingPapers, loadWorkingPaperDetails, loadWorkingPaperWithEngagement} from './read-paper.ts'
 import {drawWorkingPaperSample} from './sample.actions.ts'
 import {checkPopulation, type SampleInput, sampleFields} from './sample.fields.ts'
 import {generateSampleSeed, parseStoredSample} from './sample.ts'
@@ -18,8 +18,8 @@ import {workingPaperPath} from './working-paper.ts'
 /** The sample of a working paper: drawing, printing and exporting it. */
 export function sampleRoutes(router: Routes, deps: Deps): void {
   workingPaperForms(router, deps)('sampled', {
-    path: `${paperRoute}/sample`,
-    requireOpen: assertCanEditPapers,
+    path: `${workingPaperRoute}/sample`,
+    requireOpen: assertCanEditWorkingPapers,
     fields: sampleFields,
     values: () => ({population: 'numbers', method: 'random', ...defaultSamplingPlan}),
     version: ({paper}) => paper.version,
@@ -32,14 +32,14 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     check(input, file, ctx) {
       // Check the edit permission now. If the import has questions for the user, the uploaded workbook is stored before
       // the sampling action runs its own permission check.
-      assertCanEditPapers(file, ctx)
+      assertCanEditWorkingPapers(file, ctx)
       return [...checkPopulation(input), ...validateSamplingPlan(input)]
     },
     handle: ({paper}, input, {version, ctx}) => draw(ctx, deps, paper, {...input, version}),
     ...importPreviewOptions,
   })
-  router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx, deps))
-  router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx, deps))
+  router.get(`${workingPaperRoute}/sample/print`, (ctx) => printSample(ctx, deps))
+  router.get(`${workingPaperRoute}/sample.xlsx`, (ctx) => sendSample(ctx, deps))
 }
 
 async function draw(
@@ -75,7 +75,7 @@ async function printSample(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
-  const {paper} = await loadPaperWithEngagement(ctx, deps)
+  const {paper} = await loadWorkingPaperWithEngagement(ctx, deps)
   const sample = parseStoredSample(paper.sample)
   if (!sample) throw notFound()
   const t = translatorFor(ctx)

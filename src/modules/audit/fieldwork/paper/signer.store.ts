@@ -1,7 +1,7 @@
 import type {Reader} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
-import {postedAuditors} from '../../planning/auditor/auditor.store.ts'
+import {selectCurrentAuditors} from '../../planning/auditor/auditor.store.ts'
 import type {Signer} from '../programme/review-method.ts'
 
 type Role = 'chief-auditor' | 'auditor'
@@ -16,7 +16,7 @@ export async function listAuditUnitSigners(
   day: Day,
   roles: Role[] = ['chief-auditor', 'auditor'],
 ) {
-  const rows = await postedAuditors(db)
+  const rows = await selectCurrentAuditors(db)
     .leftJoin('account', (join) =>
       join
         .onRef('account.officialId', '=', 'official.id')

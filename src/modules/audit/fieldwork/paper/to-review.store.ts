@@ -22,7 +22,7 @@ const preparedPapers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .orderBy('workingPaper.referenceKey'),
 )
 
-export const papersToReview = (db: Reader, ability: Ability): Promise<WorkingPaperToReview[]> =>
+export const listWorkingPapersToReview = (db: Reader, ability: Ability): Promise<WorkingPaperToReview[]> =>
   preparedPapers(db, {rows: visible(ability, 'review', 'WorkingPaper', 'workingPaper')})
 
 export type ProgrammeWithSignOffs = Pick<EngagementTable, 'id' | 'title'> & {

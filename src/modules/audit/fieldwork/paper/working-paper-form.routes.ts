@@ -14,14 +14,14 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {optionalTickedValues, problemAt} from '#web/fields'
+import {buildFieldError, optionalTickedValues} from '#web/fields'
 import {findAvailableReviewMethod} from '../programme/review-method.ts'
-import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
+import {addEvidence, attachAgencyFilesAsEvidence, removeEvidence, replaceEvidence} from './evidence.actions.ts'
 import {listAgencySentFiles} from './evidence.store.ts'
 import {formatEvidenceOrigin, maxAgencyFiles} from './evidence-sent.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
-import {loadPaperReviewParams} from './paper-review.ts'
-import {paperRoute, papersRoute, workingPaperForms} from './paper-route.ts'
+import {loadWorkingPaperReviewParams} from './paper-review.ts'
+import {workingPaperForms, workingPaperRoute, workingPapersRoute} from './paper-route.ts'
 import {
   attachAndSignFields,
   attachEvidenceAndSign,
@@ -29,12 +29,12 @@ import {
   signWorkingPaper,
 } from './paper-sign-off.actions.ts'
 import {
-  assertCanEditPapers,
-  type EngagementPaperAccess,
-  loadEngagementForPapers,
-  loadEngagementHeaderForPapers,
-  loadPaperWithEngagement,
+  assertCanEditWorkingPapers,
+  loadEngagementForWorkingPapers,
+  loadEngagementHeaderWithAccess,
   loadWorkingPaper,
+  loadWorkingPaperWithEngagement,
+  type WorkingPaperEditAccess,
 } from './read-paper.ts'
 import {addAddendum, createWorkingPaper, editWorkingPaper, workingPaperWithdrawal} from './working-paper.actions.ts'
 import {workingPaperFields} from './working-paper.fields.ts'
@@ -46,8 +46,8 @@ import {
 } from './working-paper.store.ts'
 import {
   nextWorkingPaperReference,
-  paperSelfCheckItems,
   workingPaperPath,
+  workingPaperSelfReviewChecklist,
   workingPapersPath,
   workingPaperTextFields,
 } from './working-paper.ts'
@@ -56,13 +56,13 @@ const fields = {...workingPaperFields, ...attachAndSignFields}
 
 export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   const paperForm = {
-    requireOpen: assertCanEditPapers,
+    requireOpen: assertCanEditWorkingPapers,
     fields,
     check: (input: Partial<Input<typeof fields>>) =>
       workingPaperTextFields
         .filter((part) => input.sign && input[part] === null)
-        .map((part) => problemAt(part, 'form.required')),
-    async widgets({engagement}: EngagementPaperAccess) {
+        .map((part) => buildFieldError(part, 'form.required')),
+    async widgets({engagement}: WorkingPaperEditAccess) {
       const procedures = await procedureChoices(deps.db, engagement.id)
       return {
         procedureId: {options: procedures.map(({id, position, what}) => ({value: id, label: `${position}. ${what}`}))},
@@ -73,13 +73,13 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   const fileForm = formGroup(router, deps, {
     messages: 'paper',
     flashOf: (name) => `paper.said.${name}`,
-    load: (ctx) => loadEngagementForPapers(ctx, deps),
+    load: (ctx) => loadEngagementForWorkingPapers(ctx, deps),
     above: ({engagement}, t) => workingPaperListCrumbs(engagement, t),
     back: ({engagement}) => workingPapersPath(engagement.id),
   })
   fileForm('opened', {
-    path: `${papersRoute}/new`,
-    postTo: papersRoute,
+    path: `${workingPapersRoute}/new`,
+    postTo: workingPapersRoute,
     ...paperForm,
     async values({engagement}, ctx) {
       const from = (await procedureChoices(deps.db, engagement.id)).find(({id}) => id === ctx.query.procedure)
@@ -103,13 +103,13 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   fileForm('removed', {
-    postTo: `${paperRoute}/removal`,
+    postTo: `${workingPaperRoute}/removal`,
     ...withdrawalButton(deps, workingPaperWithdrawal, 'paperId'),
   })
 
   const form = workingPaperForms(router, deps)
   form('saved', {
-    path: `${paperRoute}/edit`,
+    path: `${workingPaperRoute}/edit`,
     ...paperForm,
     values: ({paper}) => paper,
     version: ({paper}) => paper.version,
@@ -133,9 +133,9 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     flash: (isSigned) => (isSigned ? 'paper.said.signed' : 'paper.said.saved'),
   })
   form('addendum', {
-    path: `${paperRoute}/addendum`,
+    path: `${workingPaperRoute}/addendum`,
     async load(ctx) {
-      const file = await loadPaperWithEngagement(ctx, deps)
+      const file = await loadWorkingPaperWithEngagement(ctx, deps)
       if (!can(ctx.state.caller.ability, 'lead', 'Engagement', file.engagement)) throw forbidden()
       return file
     },
@@ -150,20 +150,20 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     flash: 'auditCorrection.addendum.said',
   })
   form('signed', {
-    postTo: `${paperRoute}/signature`,
+    postTo: `${workingPaperRoute}/signature`,
     run: (tx, {engagement, paper}, _, {version}) => signWorkingPaper(tx, engagement.id, paper.id, {version}),
   })
   form('reviewed', {
-    path: `${paperRoute}/review`,
+    path: `${workingPaperRoute}/review`,
     async load(ctx) {
       const {ability, actor} = ctx.state.caller
-      const file = await loadPaperWithEngagement(ctx, deps)
+      const file = await loadWorkingPaperWithEngagement(ctx, deps)
       if (!can(ability, 'review', 'Engagement', file.engagement)) throw forbidden()
-      const params = await loadPaperReviewParams(deps.db, file.engagement, file.paper, deps.clock.today())
+      const params = await loadWorkingPaperReviewParams(deps.db, file.engagement, file.paper, deps.clock.today())
       return {...file, reviewWay: findAvailableReviewMethod(params, actor.accountId)}
     },
     fields: {
-      checklist: field.checkboxes(paperSelfCheckItems, 'paper.check', {
+      checklist: field.checkboxes(workingPaperSelfReviewChecklist, 'paper.check', {
         label: 'paper.checklist',
         help: 'paper.checklistHelp',
       }),
@@ -201,7 +201,7 @@ function listConflictingTexts(paper: WorkingPaperRow, {refused, values, merge}: 
     }))
 }
 
-const evidenceRoute = `${paperRoute}/evidence/:evidenceId`
+const evidenceRoute = `${workingPaperRoute}/evidence/:evidenceId`
 
 const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fileHelp', accept: buildAcceptAttribute()})
 
@@ -209,9 +209,9 @@ const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fil
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   const form = workingPaperForms(router, deps)
   form('attached', {
-    path: `${paperRoute}/evidence/new`,
-    postTo: `${paperRoute}/evidence`,
-    requireOpen: assertCanEditPapers,
+    path: `${workingPaperRoute}/evidence/new`,
+    postTo: `${workingPaperRoute}/evidence`,
+    requireOpen: assertCanEditWorkingPapers,
     fields: {file},
     page: (_, t) => ({
       title: t('paper.evidence.add'),
@@ -221,8 +221,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     run: (tx, {engagement, paper}, input) => addEvidence(tx, engagement.id, paper.id, input.file),
   })
   form('attached', {
-    path: `${paperRoute}/evidence/sent`,
-    requireOpen: assertCanEditPapers,
+    path: `${workingPaperRoute}/evidence/sent`,
+    requireOpen: assertCanEditWorkingPapers,
     fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, optionalTickedValues())},
     async widgets({engagement}, _, ctx) {
       const options = (await listAgencySentFiles(deps.db, engagement, {most: maxAgencyFiles})).map((each) => ({
@@ -245,18 +245,18 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
         empty: count === 0 && shown.state.values === null ? {why: t('answer.evidence.none'), todo: null, action} : null,
       }
     },
-    run: (tx, {engagement, paper}, {sent}) => useAsEvidence(tx, engagement.id, paper.id, sent),
+    run: (tx, {engagement, paper}, {sent}) => attachAgencyFilesAsEvidence(tx, engagement.id, paper.id, sent),
   })
   router.get(`${evidenceRoute}/file`, (ctx) => download(ctx, deps))
   form('replaced', {
     path: `${evidenceRoute}/replacement`,
     async load(ctx) {
-      const found = await loadPaperWithEngagement(ctx, deps)
+      const found = await loadWorkingPaperWithEngagement(ctx, deps)
       const old = (await listWorkingPaperEvidence(deps.db, found.paper.id)).find(({id}) => id === ctx.params.evidenceId)
       if (!old) throw notFound()
       return {...found, old}
     },
-    requireOpen: assertCanEditPapers,
+    requireOpen: assertCanEditWorkingPapers,
     fields: {file},
     page: ({old}, t) => ({
       title: t('paper.evidence.replace'),
@@ -276,7 +276,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
  * the file is attached to another record.
  */
 async function download(ctx: Ctx, deps: Deps): Promise<void> {
-  const paper = await loadWorkingPaper(ctx, deps, (await loadEngagementHeaderForPapers(ctx, deps)).engagement.id)
+  const paper = await loadWorkingPaper(ctx, deps, (await loadEngagementHeaderWithAccess(ctx, deps)).engagement.id)
   const row = (await listWorkingPaperEvidence(deps.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
   const stored = row && (await fileById(deps.db, row.fileId))
   if (!stored) throw notFound()

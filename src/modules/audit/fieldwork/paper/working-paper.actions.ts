@@ -8,7 +8,7 @@ import {
   deleteReferencesTo,
   insertReference,
   listCrossReferences,
-  listReferenceEnds,
+  listReferenceableRecords,
 } from './cross-reference.store.ts'
 import type {WorkingPaperInput} from './working-paper.fields.ts'
 import {
@@ -21,7 +21,7 @@ import {
 } from './working-paper.store.ts'
 import {
   acceptsAddenda,
-  papersReadOnlyReason,
+  getWorkingPaperReadOnlyReason,
   parseAddenda,
   referenceSortKey,
   workingPaperAuthorIds,
@@ -31,13 +31,13 @@ import {
  * Locks an engagement and checks that its working papers can currently be edited.
  * @throws Refusal not-found, forbidden; conflict: the engagement's status does not allow editing
  */
-export async function lockEngagementForPapers(
+export async function lockEngagementForWorkingPapers(
   tx: Tx,
   id: string,
   action: Action<'Engagement'>,
 ): Promise<EngagementTable> {
   const row = await engagements.lockForUpdate(tx, id, action, null)
-  const why = papersReadOnlyReason(row)
+  const why = getWorkingPaperReadOnlyReason(row)
   if (why) throw new Refusal('conflict', why)
   return row
 }
@@ -63,13 +63,13 @@ export async function lockWorkingPaper(
  * Locks a working paper and its engagement for editing. The actor must be on the team, and the engagement's status must
  * allow editing.
  */
-export async function lockPaperForWriting(
+export async function lockWorkingPaperForEditing(
   tx: Tx,
   engagementId: string,
   paperId: string,
   version: number | null,
 ): Promise<LockedWorkingPaper> {
-  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  const engagement = await lockEngagementForWorkingPapers(tx, engagementId, 'work')
   const paper = await lockWorkingPaper(tx, engagement, paperId, version)
   tx.require('work', 'WorkingPaper', paper)
   await requireTeamMember(tx, engagement)
@@ -80,7 +80,7 @@ export async function lockPaperForWriting(
  * Updates a working paper, returns it to draft and adds the actor to its authors. The caller must record the audit
  * trail event.
  */
-export async function updatePaperAsDraft(
+export async function updateWorkingPaperAsDraft(
   tx: Tx,
   paper: WorkingPaperTable,
   changes: Partial<WorkingPaperTable> = {},
@@ -113,7 +113,7 @@ export async function createWorkingPaper(
   engagementId: string,
   {version: _version, ...input}: WorkingPaperInput,
 ): Promise<string> {
-  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  const engagement = await lockEngagementForWorkingPapers(tx, engagementId, 'work')
   await requireTeamMember(tx, engagement)
   const after = await procedureEventPayload(tx, engagementId, input.procedureId)
   const {accountId} = tx.actor
@@ -137,10 +137,13 @@ export async function editWorkingPaper(
   paperId: string,
   {version, ...input}: WorkingPaperInput,
 ): Promise<void> {
-  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
+  const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, version)
   const is = await procedureEventPayload(tx, engagementId, input.procedureId)
   const was = await procedureEventPayload(tx, engagementId, paper.procedureId)
-  const payload = await updatePaperAsDraft(tx, paper, {...input, referenceKey: referenceSortKey(input.reference)})
+  const payload = await updateWorkingPaperAsDraft(tx, paper, {
+    ...input,
+    referenceKey: referenceSortKey(input.reference),
+  })
   const moved = input.procedureId !== paper.procedureId
   workingPapers.tell(
     tx,
@@ -155,7 +158,7 @@ export async function editWorkingPaper(
  * @throws Refusal conflict: the paper has ever been signed, or has evidence, review notes or tick sheets
  */
 export const workingPaperWithdrawal = workingPapers.withdrawal({
-  lockEntry: async (tx, engagementId, id) => (await lockPaperForWriting(tx, engagementId, id, null)).paper,
+  lockEntry: async (tx, engagementId, id) => (await lockWorkingPaperForEditing(tx, engagementId, id, null)).paper,
   version: 'none',
   async apply(tx, paper) {
     if ((await listWorkingPaperSignOffs(tx.db, paper.id)).length > 0) throw conflict('paper.problem.signedOnce')
@@ -203,9 +206,9 @@ const crossReferenceEvent = (verb: string, {fromKind, fromId, unitId}: CrossRefe
  * @throws Refusal invalid at `toId`: the target is unknown, is the source itself, or is already referenced
  */
 export async function addCrossReference(tx: Tx, engagementId: string, fromId: string, toId: string): Promise<void> {
-  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  const engagement = await lockEngagementForWorkingPapers(tx, engagementId, 'work')
   await requireTeamMember(tx, engagement)
-  const ends = await listReferenceEnds(tx.db, tx.ability, engagementId, [fromId, toId])
+  const ends = await listReferenceableRecords(tx.db, tx.ability, engagementId, [fromId, toId])
   const from = ends.find(({id, kind}) => id === fromId && kind !== 'evidence')
   const to = ends.find(({id}) => id === toId)
   if (!from || from.kind === 'evidence') throw notFound()
@@ -234,13 +237,13 @@ export async function removeCrossReference(
   oneId: string,
   otherId: string,
 ): Promise<void> {
-  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  const engagement = await lockEngagementForWorkingPapers(tx, engagementId, 'work')
   await requireTeamMember(tx, engagement)
   const row = (await listCrossReferences(tx.db, engagementId, [oneId])).find(
     ({fromId, toId}) => fromId === otherId || toId === otherId,
   )
   if (!row) throw conflict('paper.problem.notReferenced')
-  const [other] = await listReferenceEnds(tx.db, tx.ability, engagementId, [otherId])
+  const [other] = await listReferenceableRecords(tx.db, tx.ability, engagementId, [otherId])
   await deleteReference(tx.db, row)
   tx.record({
     ...crossReferenceEvent('unlinked', row),

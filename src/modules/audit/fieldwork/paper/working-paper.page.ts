@@ -1,18 +1,23 @@
 import {can, type Translate} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {callout, confirmButton, fact, type PageReader, pageHead} from '#web'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {buildCrossReferenceItems, referencesPath} from './cross-reference.page.ts'
 import {workingPaperBadge, workingPaperListCrumbs} from './paper-index.page.ts'
-import {buildPaperSignatureRows, formatSampleSummary, reviewMethodRows, shortHash} from './paper-signature.page.ts'
+import {
+  buildWorkingPaperSignatureRows,
+  formatSampleSummary,
+  reviewMethodRows,
+  shortHash,
+} from './paper-signature.page.ts'
 import type {WorkingPaperDetails} from './read-paper.ts'
 import {parseStoredSample} from './sample.ts'
 import {
   acceptsAddenda,
   canClearReviewNote,
   formatAddenda,
+  getWorkingPaperReadOnlyReason,
   missingWorkingPaperParts,
-  papersReadOnlyReason,
   signatureCoversEvidence,
   workingPaperPath,
   workingPaperTextFields,
@@ -24,7 +29,7 @@ type Reader = PageReader & {accountId: string | null}
 export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimeline, {ability, accountId, t}: Reader) {
   const {engagement, paper, writes, asked: params, notes} = read
   const path = workingPaperPath(paper)
-  const written = papersReadOnlyReason(engagement)
+  const written = getWorkingPaperReadOnlyReason(engagement)
   const missing = missingWorkingPaperParts(paper)
   const open = notes.filter(({clearedAt}) => clearedAt === null).length
   const method = written === null && paper.state === 'prepared' ? findAvailableReviewMethod(params, accountId) : null
@@ -49,7 +54,7 @@ export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimel
     addNote: reviewer && paper.state !== 'reviewed' && isReviewer(params, accountId) ? `${path}/notes/new` : null,
     references: buildCrossReferenceItems(read, {id: paper.id, writes}, t),
     addReference: writes ? `${referencesPath(engagement.id, paper.id)}/new` : null,
-    signatures: buildPaperSignatureRows(read, t),
+    signatures: buildWorkingPaperSignatureRows(read, t),
     ways: reviewMethodRows(read, accountId, t),
     edit: writes ? `${path}/edit` : null,
     sign: writes && missing.length === 0 ? signButton(read, t) : null,
@@ -58,7 +63,7 @@ export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimel
     print: `${path}/print`,
     can: {write: writes, review: method !== null && open === 0},
     version: paper.version,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 

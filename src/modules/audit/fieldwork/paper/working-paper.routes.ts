@@ -9,45 +9,45 @@ import {type Ctx, correctionReason, field, formGroup, getPageReader, idParam, ty
 import {buildAttachedResultBlocks, buildAttachedResultViews} from '../../analytics/analysis/attached-results.page.ts'
 import {buildTickSheetPrintBlocks, loadTickSheetSummaries} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
-import {notesForSigner} from '../../signer-notes.ts'
+import {buildNotesForSigner} from '../../signer-notes.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {formatReferenceEnd, referenceEndPath} from './cross-reference.page.ts'
-import {listReferenceEnds, type ReferenceEnd} from './cross-reference.store.ts'
-import {type PaperFilter, workingPaperListCrumbs, workingPapersPage} from './paper-index.page.ts'
+import {crossReferencedRecordPath, formatCrossReferencedRecord} from './cross-reference.page.ts'
+import {type CrossReferencedRecord, listReferenceableRecords} from './cross-reference.store.ts'
+import {type WorkingPaperFilter, workingPaperListCrumbs, workingPapersPage} from './paper-index.page.ts'
 import {
   countWorkingPapersByState,
   listAllWorkingPapers,
   listWorkingPapers,
-  papersPageSize,
   selectWorkingPaperCounts,
+  workingPapersPageSize,
 } from './paper-list.store.ts'
-import {buildPaperIndexPrint, buildWorkingPaperPrint} from './paper-print.page.ts'
-import {paperRoute, papersRoute, withNamesAtSigning, workingPaperForms} from './paper-route.ts'
+import {buildWorkingPaperIndexPrint, buildWorkingPaperPrint} from './paper-print.page.ts'
+import {withNamesAtSigning, workingPaperForms, workingPaperRoute, workingPapersRoute} from './paper-route.ts'
 import {addReviewNote, answerReviewNote, clearReviewNote, withdrawReviewNote} from './paper-sign-off.actions.ts'
 import {
-  assertCanEditPapers,
-  loadEngagementForPapers,
-  loadEngagementHeaderForPapers,
-  loadPaperWithEngagement,
+  assertCanEditWorkingPapers,
+  loadEngagementForWorkingPapers,
+  loadEngagementHeaderWithAccess,
   loadWorkingPaperDetails,
+  loadWorkingPaperWithEngagement,
 } from './read-paper.ts'
 import {sampleRoutes} from './sample.routes.ts'
 import {addCrossReference, removeCrossReference} from './working-paper.actions.ts'
 import {workingPaperPage} from './working-paper.page.ts'
-import {listReviewNotes, visiblePaperById} from './working-paper.store.ts'
+import {findVisibleWorkingPaperById, listReviewNotes} from './working-paper.store.ts'
 import {workingPaperPath, workingPaperStates} from './working-paper.ts'
 import {evidenceRoutes, workingPaperFormRoutes} from './working-paper-form.routes.ts'
 
-const noteRoute = `${paperRoute}/notes/:noteId`
+const noteRoute = `${workingPaperRoute}/notes/:noteId`
 
 /** The notes that reviewers write on a working paper. */
 function reviewNoteRoutes(router: Routes, deps: Deps): void {
   const form = workingPaperForms(router, deps)
   form('noted', {
-    path: `${paperRoute}/notes/new`,
-    postTo: `${paperRoute}/notes`,
+    path: `${workingPaperRoute}/notes/new`,
+    postTo: `${workingPaperRoute}/notes`,
     async load(ctx) {
-      const file = await loadPaperWithEngagement(ctx, deps)
+      const file = await loadWorkingPaperWithEngagement(ctx, deps)
       if (!can(ctx.state.caller.ability, 'review', 'WorkingPaper', file.paper)) throw forbidden('paper.problem.noWay')
       return file
     },
@@ -56,7 +56,7 @@ function reviewNoteRoutes(router: Routes, deps: Deps): void {
     run: (tx, {engagement, paper}, input) => addReviewNote(tx, engagement.id, paper.id, input),
   })
   async function loadNote(ctx: Ctx) {
-    const file = await loadPaperWithEngagement(ctx, deps)
+    const file = await loadWorkingPaperWithEngagement(ctx, deps)
     const note = (await listReviewNotes(deps.db, file.paper.id)).find(({id}) => id === ctx.params.noteId)
     if (!note) throw notFound()
     return {...file, note}
@@ -64,7 +64,7 @@ function reviewNoteRoutes(router: Routes, deps: Deps): void {
   form('answered', {
     path: `${noteRoute}/answer`,
     load: loadNote,
-    requireOpen: assertCanEditPapers,
+    requireOpen: assertCanEditWorkingPapers,
     fields: {answer: field.textarea(4000, {label: 'paper.note.answer', rows: 5})},
     values: ({note}) => note,
     version: ({note}) => note.version,
@@ -100,11 +100,11 @@ function reviewNoteRoutes(router: Routes, deps: Deps): void {
 /** Routes for an engagement's working papers. Fixed paths are registered before the paths that contain a paper's id. */
 export function workingPaperRoutes(router: Routes, deps: Deps): void {
   router.get('/audit/papers/:paperId', (ctx) => redirectToPaper(ctx, deps))
-  listRoutes(router, deps, {path: papersRoute, view: 'audit/paper/index', page: (ctx) => loadList(ctx, deps)})
-  router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx, deps))
+  listRoutes(router, deps, {path: workingPapersRoute, view: 'audit/paper/index', page: (ctx) => loadList(ctx, deps)})
+  router.get(`${workingPapersRoute}/print`, (ctx) => printIndex(ctx, deps))
   workingPaperFormRoutes(router, deps)
-  router.get(paperRoute, (ctx) => showPaper(ctx, deps))
-  router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx, deps))
+  router.get(workingPaperRoute, (ctx) => showPaper(ctx, deps))
+  router.get(`${workingPaperRoute}/print`, (ctx) => printPaper(ctx, deps))
   evidenceRoutes(router, deps)
   sampleRoutes(router, deps)
   tickSheetRoutes(router, deps)
@@ -114,12 +114,12 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
 
 /** Redirects to a working paper's page. The audit trail links here, because it stores only the paper's id. */
 async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = orNotFound(await visiblePaperById(deps.db, ctx.state.caller.ability, idParam(ctx, 'paperId')))
+  const row = orNotFound(await findVisibleWorkingPaperById(deps.db, ctx.state.caller.ability, idParam(ctx, 'paperId')))
   ctx.status = 303
   ctx.redirect(workingPaperPath(row))
 }
 
-function parseFilter({state, notes, mine, procedure}: Ctx['query']): PaperFilter {
+function parseFilter({state, notes, mine, procedure}: Ctx['query']): WorkingPaperFilter {
   const known = workingPaperStates.find((each) => each === state)
   return {
     ...(known ? {state: known} : {}),
@@ -133,25 +133,25 @@ const cursor = /^[A-Z]{1,4}-\d{4}\.\d{3}$/
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
-  const {engagement, writes} = await loadEngagementHeaderForPapers(ctx, deps)
+  const {engagement, writes} = await loadEngagementHeaderWithAccess(ctx, deps)
   const filter = parseFilter(ctx.query)
   const wanted = String(ctx.query.after ?? '')
   const after = cursor.test(wanted) ? wanted : undefined
   const mine = filter.mine ? (actor.accountId ?? '') : undefined
   const scope = {engagementId: engagement.id, unitId: engagement.unitId}
   const rows = await listWorkingPapers(deps.db, ability, {...filter, ...scope, mine, after})
-  const hasAll = after === undefined && rows.length <= papersPageSize && Object.keys(filter).length === 0
+  const hasAll = after === undefined && rows.length <= workingPapersPageSize && Object.keys(filter).length === 0
   const counts = hasAll ? countWorkingPapersByState(rows) : await selectWorkingPaperCounts(deps.db, engagement.id)
   const read = {engagement, writes, rows, counts, filter, onFirst: after === undefined}
   return workingPapersPage(read, getPageReader(ctx, deps))
 }
 
 async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {
-  const {engagement} = await loadEngagementForPapers(ctx, deps)
+  const {engagement} = await loadEngagementForWorkingPapers(ctx, deps)
   const {ability} = ctx.state.caller
   const rows = await listAllWorkingPapers(deps.db, ability, {engagementId: engagement.id, unitId: engagement.unitId})
   const {unit} = await loadOfficeNames(deps, deps.db, engagement.unitId, engagement.reportDecidedOn)
-  await showDocument(ctx, deps, 'audit/paper/print', buildPaperIndexPrint(engagement, rows, unit))
+  await showDocument(ctx, deps, 'audit/paper/print', buildWorkingPaperIndexPrint(engagement, rows, unit))
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
@@ -170,7 +170,7 @@ async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
   annex.push(...(await buildTickSheetPrintBlocks(deps.db, ctx.state.caller.ability, read.paper)))
   const model = buildWorkingPaperPrint(read, unitName, annex)
   if (read.paper.state === 'reviewed') return showDocument(ctx, deps, 'audit/paper/print', model)
-  const notes = await notesForSigner(ctx, async (t, lang) => {
+  const notes = await buildNotesForSigner(ctx, async (t, lang) => {
     const results = await buildAttachedResultViews(deps.db, read, {ability: ctx.state.caller.ability, lang, t})
     return results.flatMap(({name, stale}) => (stale ? `${name}: ${stale.text}` : []))
   })
@@ -188,23 +188,23 @@ function crossReferenceRoutes(router: Routes, deps: Deps): void {
     messages: 'paper',
     flashOf: (name) => `paper.said.${name}`,
     async load(ctx) {
-      const file = await loadEngagementForPapers(ctx, deps)
+      const file = await loadEngagementForWorkingPapers(ctx, deps)
       return {...file, end: await loadReferenceSource(ctx, deps, file.engagement.id)}
     },
     above: ({engagement, end}, t) => [
       ...workingPaperListCrumbs(engagement, t),
-      {label: formatReferenceEnd(end, t), href: referenceEndPath(end, engagement.id)},
+      {label: formatCrossReferencedRecord(end, t), href: crossReferencedRecordPath(end, engagement.id)},
     ],
   })
   form('linked', {
     path: `${referencesRoute}/new`,
     postTo: referencesRoute,
-    requireOpen: assertCanEditPapers,
+    requireOpen: assertCanEditWorkingPapers,
     fields: {toId: field.custom({kind: 'select', label: 'paper.link.to'}, anyText)},
     async widgets({engagement, end}, t, ctx) {
-      const ends = await listReferenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
+      const ends = await listReferenceableRecords(deps.db, ctx.state.caller.ability, engagement.id)
       const others = ends.filter(({id, replaced}) => id !== end.id && !replaced)
-      return {toId: {options: others.map((each) => ({value: each.id, label: formatReferenceEnd(each, t)}))}}
+      return {toId: {options: others.map((each) => ({value: each.id, label: formatCrossReferencedRecord(each, t)}))}}
     },
     page: (_, t) => ({title: t('paper.link.add'), lead: t('paper.link.lead'), verb: t('paper.link.add')}),
     run: (tx, {engagement, end}, {toId}) => addCrossReference(tx, engagement.id, end.id, toId),
@@ -216,9 +216,11 @@ function crossReferenceRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Loads the working paper or finding named in the URL, as the source of a cross-reference. */
-async function loadReferenceSource(ctx: Ctx, deps: Deps, engagementId: string): Promise<ReferenceEnd> {
+async function loadReferenceSource(ctx: Ctx, deps: Deps, engagementId: string): Promise<CrossReferencedRecord> {
   const id = String(ctx.params.fromId)
-  const found = idPattern.test(id) ? await listReferenceEnds(deps.db, ctx.state.caller.ability, engagementId, [id]) : []
+  const found = idPattern.test(id)
+    ? await listReferenceableRecords(deps.db, ctx.state.caller.ability, engagementId, [id])
+    : []
   const [end] = found
   if (!end || end.kind === 'evidence') throw notFound()
   return end

@@ -98,7 +98,7 @@ export const procedureChoices = (db: Reader, engagementId: string) =>
     .orderBy('id')
     .execute()
 
-export const visiblePaperById = (db: Reader, ability: Ability, id: string) =>
+export const findVisibleWorkingPaperById = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('workingPaper')
     .select(['id', 'engagementId'])

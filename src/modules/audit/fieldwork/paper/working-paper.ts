@@ -32,7 +32,7 @@ export const workingPaperStates = [
  * Returns the reason why an engagement's working papers cannot be edited now. Returns null from the start of fieldwork
  * until the final report.
  */
-export function papersReadOnlyReason({kind, state}: Pick<EngagementTable, 'kind' | 'state'>): Message | null {
+export function getWorkingPaperReadOnlyReason({kind, state}: Pick<EngagementTable, 'kind' | 'state'>): Message | null {
   if (state === 'closed' || state === 'cancelled') return {key: 'paper.problem.over'}
   const written = isConsulting({kind}) ? ['fieldwork'] : ['fieldwork', 'draft-report', 'response']
   if (written.includes(state)) return null
@@ -117,7 +117,7 @@ export const readSignedContent = frozenJsonReader<AcceptedBy<typeof signedConten
  * Serialises, as JSON, the content of a working paper that a signature covers: all its text, the drawn sample, and the
  * hashes of its ledger test results, sample test sheets and evidence files.
  */
-export function serialiseSignedPaperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
+export function serialiseWorkingPaperForSigning(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
   const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = paper
   const sample = parseStoredSample(paper.sample)
   const content: SignedContent = {
@@ -155,7 +155,14 @@ export const workingPaperAuthorIds = ({hands}: Pick<WorkingPaperTable, 'hands'>)
  * The checklist for a self-check, in which an auditor reviews their own working paper. The labels have the message keys
  * `paper.check.<key>`.
  */
-export const paperSelfCheckItems = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
+export const workingPaperSelfReviewChecklist = [
+  'purpose',
+  'source',
+  'sample',
+  'evidence',
+  'figures',
+  'conclusion',
+] as const
 
 /** Whether a user may clear a review note: only its author or another reviewer may. */
 export const canClearReviewNote = ({notedBy}: ReviewNoteTable, reviewer: boolean, accountId: string | null): boolean =>

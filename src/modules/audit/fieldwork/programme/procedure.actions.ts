@@ -3,7 +3,7 @@
 import type {Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import {assertOfficialStays} from '#modules/personnel'
-import {auditorNames} from '../../planning/auditor/auditor.store.ts'
+import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
 import {listTeamMembersFrom} from '../../planning/schedule/slot.store.ts'
 import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
 import {hasReachedState} from '../engagement/engagement.ts'
@@ -14,7 +14,7 @@ import {spreadDueDates} from './due-days.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
 import {
   auditProcedures,
-  countProcedurePapers,
+  countProcedureWorkingPapers,
   findEarlierProgramme,
   loadRemainingWorkPeriod,
   recordProgrammeEvent,
@@ -47,7 +47,7 @@ async function assertOnTeam(
   if (officialId === null || officialId === before) return
   if (!(await listTeamMembersFrom(tx.db, engagement.id, tx.today)).some((member) => member.officialId === officialId))
     throw invalidField('officialId', 'programme.problem.notOnTeam')
-  const name = (await auditorNames(tx.db, [officialId])).get(officialId) ?? ''
+  const name = (await loadAuditorNames(tx.db, [officialId])).get(officialId) ?? ''
   await assertOfficialStays(tx.db, 'officialId', {officialId, unitId: engagement.unitId, name}, tx.today, dueOn)
 }
 
@@ -123,7 +123,7 @@ export const procedureWithdrawal = auditProcedures.withdrawal({
   parent: lockProgrammeEngagement,
   version: 'none',
   async apply(tx, row, _, {parent: engagement}) {
-    if ((await countProcedurePapers(tx.db, row.id)) > 0) throw conflict('programme.problem.papersRest')
+    if ((await countProcedureWorkingPapers(tx.db, row.id)) > 0) throw conflict('programme.problem.papersRest')
     await unlinkProcedure(tx, engagement, row)
     await auditProcedures.remove(tx, row, 'procedure-removed', {unitId: engagement.unitId})
   },

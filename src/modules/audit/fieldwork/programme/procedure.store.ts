@@ -31,7 +31,7 @@ export const recordProgrammeEvent = (tx: Tx, {id, unitId}: EngagementTable, verb
 export const updateProcedurePosition = (db: Writer, id: string, position: number) =>
   db.updateTable('auditProcedure').set({position}).where('id', '=', id).execute()
 
-export async function countProcedurePapers(db: Reader, procedureId: string): Promise<number> {
+export async function countProcedureWorkingPapers(db: Reader, procedureId: string): Promise<number> {
   const {count} = await db
     .selectFrom('workingPaper')
     .select(({fn}) => fn.countAll<number>().as('count'))

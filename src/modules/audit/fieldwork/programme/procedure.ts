@@ -3,7 +3,7 @@
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
-import type {WorkingPaperInFile} from '../engagement/engagement-file.store.ts'
+import type {EngagementWorkingPaper} from '../engagement/engagement-file.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 
@@ -45,7 +45,7 @@ export type ProcedureProgress = 'done' | 'under-way' | 'not-done' | 'late' | 'to
 
 export function calculateProcedureProgress(
   {id, notDoneReason, dueOn}: Pick<AuditProcedureTable, 'id' | 'notDoneReason' | 'dueOn'>,
-  papers: readonly Pick<WorkingPaperInFile, 'procedureId' | 'state'>[],
+  papers: readonly Pick<EngagementWorkingPaper, 'procedureId' | 'state'>[],
   today: Day,
 ): ProcedureProgress {
   const own = papers.filter(({procedureId}) => procedureId === id)

@@ -2,7 +2,7 @@
 
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {type Crumb, type Ctx, getPageReader, idParam, type PersonalReader} from '#web'
+import {type Crumb, type Ctx, getPageReader, idParam, type PageReaderWithActor} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
 import {type EngagementFile, listTeamOnDate, readEngagementFile} from '../engagement/read-engagement.ts'
@@ -13,9 +13,9 @@ export async function loadRequestedEngagement(ctx: Ctx, deps: Deps): Promise<Eng
   return orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-export type EngagementWithFile = {engagement: EngagementRow; file: EngagementFile}
+export type EngagementWithDetails = {engagement: EngagementRow; file: EngagementFile}
 
-export async function loadEngagementWithFile(ctx: Ctx, deps: Deps): Promise<EngagementWithFile> {
+export async function loadEngagementWithDetails(ctx: Ctx, deps: Deps): Promise<EngagementWithDetails> {
   const engagement = await loadRequestedEngagement(ctx, deps)
   return {engagement, file: await readEngagementFile(deps.db, engagement, deps.clock.today())}
 }
@@ -26,7 +26,7 @@ export async function loadEngagementWithFile(ctx: Ctx, deps: Deps): Promise<Enga
  */
 export function canWorkOnEngagement(
   {engagement, small}: EngagementFile,
-  {ability, actor, today}: PersonalReader,
+  {ability, actor, today}: PageReaderWithActor,
 ): boolean {
   if (isEngagementOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
   if (can(ability, 'lead', 'Engagement', engagement)) return true
@@ -37,7 +37,10 @@ export function canWorkOnEngagement(
  * Checks that the user may work on the engagement, so that a form is shown only to users who can submit it.
  * @throws Refusal forbidden
  */
-export function assertCanWorkOnEngagement({engagement, file}: EngagementWithFile, reader: PersonalReader): void {
+export function assertCanWorkOnEngagement(
+  {engagement, file}: EngagementWithDetails,
+  reader: PageReaderWithActor,
+): void {
   if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
   assertEngagementOpen(engagement)
   if (!canWorkOnEngagement(file, reader)) throw forbidden('team.problem.notMember')
@@ -51,7 +54,7 @@ export function assertEngagementOpen(engagement: EngagementRow): void {
  * Checks that the user may work on the engagement. Unlike `assertCanWorkOnEngagement`, it does not reject a closed or
  * cancelled engagement. The form's action rejects that later, with a conflict error instead of 'forbidden'.
  */
-export function assertOnTeam(ctx: Ctx, deps: Deps, read: EngagementWithFile): EngagementWithFile {
+export function assertOnTeam(ctx: Ctx, deps: Deps, read: EngagementWithDetails): EngagementWithDetails {
   const reader = getPageReader(ctx, deps)
   if (!can(reader.ability, 'work', 'Engagement', read.engagement)) throw forbidden()
   if (!isEngagementOver(read.engagement)) assertCanWorkOnEngagement(read, reader)

@@ -11,7 +11,7 @@ import {type EngagementFile, readEngagementFile} from '../engagement/read-engage
 import {advanceEngagement} from '../engagement/step.actions.ts'
 import type {EngagementTable, SignOffMethod, SignOffTable} from '../engagement/tables.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
-import {requireUnimpaired} from '../team/unimpaired.ts'
+import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {recordProgrammeEvent} from './procedure.store.ts'
 import {currentProgrammeContent} from './programme.ts'
 import {
@@ -43,7 +43,7 @@ const sign = (tx: Tx, file: EngagementFile, signature: Signature) =>
 export async function submitProgramme(tx: Tx, id: string): Promise<void> {
   const engagement = await lockEngagementForTeam(tx, id)
   if (hasReachedState(engagement, 'final-report')) throw conflict('programme.problem.reported')
-  await requireUnimpaired(tx, engagement)
+  await assertAuditorIndependent(tx, engagement)
   const file = await readEngagementFile(tx.db, engagement, tx.today)
   const state = programmeState(file)
   if (state === 'empty') throw conflict('programme.problem.empty')
@@ -95,7 +95,7 @@ export async function returnProgramme(tx: Tx, id: string, {note, content}: Progr
 async function lockForReview(tx: Tx, id: string, content: string) {
   const engagement = await lockOpenEngagement(tx, id, 'review', null)
   const file = await readEngagementFile(tx.db, engagement, tx.today)
-  await requireUnimpaired(tx, engagement)
+  await assertAuditorIndependent(tx, engagement)
   const params = await loadProgrammeReviewParams(tx.db, file, tx.today)
   const method = requireReviewMethod(file, params, tx.actor.accountId)
   if (content !== programmeFingerprint(file)) throw conflict('programme.problem.changedSinceSeen')

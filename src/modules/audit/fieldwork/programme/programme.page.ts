@@ -1,7 +1,7 @@
 // The page of the work programme: its procedures and their progress, its signatures, and what prevents its approval.
 import {can, canSome, type Translate} from '#core'
 import {newId, readJson} from '#lib'
-import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
+import {callout, confirmButton, formModel, type PageReaderWithActor, pageHead} from '#web'
 import type {EarlierEngagement} from '../engagement/earlier.store.ts'
 import {
   engagementPath,
@@ -16,7 +16,7 @@ import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {matrixRowLink} from '../matrix/matrix-text.ts'
-import {papersReadOnlyReason, workingPapersPath} from '../paper/working-paper.ts'
+import {getWorkingPaperReadOnlyReason, workingPapersPath} from '../paper/working-paper.ts'
 import type {RemainingWorkPeriod} from './due-days.ts'
 import {formatDuePeriodNote} from './library.page.ts'
 import {
@@ -28,7 +28,7 @@ import {
 } from './procedure.ts'
 import {procedureLibraryPath} from './procedure-template.ts'
 import {currentProgrammeContent} from './programme.ts'
-import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithFile} from './programme-loaders.ts'
+import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithDetails} from './programme-loaders.ts'
 import {
   findProgrammeReturn,
   type ProgrammeState,
@@ -77,12 +77,15 @@ export const programmeStateBadge = (state: ProgrammeState, t: Translate) => ({
   tone: stateTones[state],
 })
 
-type ProgrammePageData = EngagementWithFile & {
+type ProgrammePageData = EngagementWithDetails & {
   asked: ReviewParams
   earlier: (EarlierEngagement & {procedures: AuditProcedureTable[]; period: RemainingWorkPeriod | null}) | null
 }
 
-export function programmePage({engagement, file, asked: params, earlier}: ProgrammePageData, reader: PersonalReader) {
+export function programmePage(
+  {engagement, file, asked: params, earlier}: ProgrammePageData,
+  reader: PageReaderWithActor,
+) {
   const {ability, actor, t} = reader
   const {id} = engagement
   const base = programmePath(id)
@@ -97,7 +100,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     !isEngagementOver(engagement) &&
     can(ability, 'review', 'Engagement', engagement) &&
     findAvailableReviewMethod(params, actor.accountId) !== null
-  const writes = works && papersReadOnlyReason(engagement) === null
+  const writes = works && getWorkingPaperReadOnlyReason(engagement) === null
   const canEditTemplates = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
     ...pageHead(t('programme.title'), ...crumbsToEngagement(engagement, t)),
@@ -121,7 +124,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     all: canSome(ability, 'read', 'ProcedureTemplate') ? procedureLibraryPath : null,
     planPrint: `${engagementPath(id)}/plan/print`,
     matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
-    notice: programmeNotice(file, reader),
+    notice: buildProgrammeApprovalNotice(file, reader),
     ways: state === 'submitted' ? listReviewMethodStatuses(params).map((found) => methodRow(found, t)) : [],
     own: state === 'submitted' && !reviews && programmePreparerIds(file).includes(actor.accountId ?? ''),
     signatures: buildSignatureRows(file, t),
@@ -148,7 +151,7 @@ const methodRow = ({way, open, reason}: ReturnType<typeof listReviewMethodStatus
  * Whether an approved work programme can now be put into effect. The last unmet precondition may have been resolved on
  * another page.
  */
-const canTakeEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
+const canTakeEffect = (file: EngagementFile, {today}: PageReaderWithActor): boolean =>
   nextEngagementState(file.engagement) === 'programme-approved' &&
   listEngagementBlockers('programme-approved', file, today).length === 0
 
@@ -156,7 +159,10 @@ const canTakeEffect = (file: EngagementFile, {today}: PersonalReader): boolean =
  * Builds the notice about the work programme's approval status. It is shown if the reviewer sent the programme back, if
  * the programme changed after signing, or if it is signed but not yet in effect.
  */
-export function programmeNotice(file: EngagementFile, {today, t}: Pick<PersonalReader, 'today' | 't'>) {
+export function buildProgrammeApprovalNotice(
+  file: EngagementFile,
+  {today, t}: Pick<PageReaderWithActor, 'today' | 't'>,
+) {
   const state = programmeState(file)
   const sentBack = state === 'approved' ? undefined : findProgrammeReturn(file)
   if (sentBack) {
@@ -181,7 +187,7 @@ function buildProcedureRow(
   row: AuditProcedureTable,
   at: number,
   {file, edits, keeps, writes}: ProcedureRowContext,
-  {today, t}: PersonalReader,
+  {today, t}: PageReaderWithActor,
 ) {
   const {engagement, small, papers, procedures} = file
   const path = procedurePath(engagement.id, row.id)

@@ -6,15 +6,19 @@ import {showDocument, showDraftDocument} from '#services/documents'
 import {loadSignerNotes} from '#services/from-paper'
 import {cleanText} from '#thai'
 import {type Ctx, field, formGroup, getPageReader, type Routes, show, translatorFor, withdrawalButton} from '#web'
-import {choice, problemAt} from '#web/fields'
-import {calloutLines, loadRecordWarningNotes, notesForSigner} from '../../signer-notes.ts'
+import {buildFieldError, choice} from '#web/fields'
+import {buildNotesForSigner, calloutToTextLines, loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, hasReachedState} from '../engagement/engagement.ts'
 import {selectEngagementProcedures} from '../engagement/engagement-file.store.ts'
-import {engagementPlanSheet, isEngagementPlanDraft, programmeSheet} from '../engagement/engagement-plan.paper.ts'
+import {
+  buildEngagementPlanPrintout,
+  buildWorkProgrammePrintout,
+  isEngagementPlanDraft,
+} from '../engagement/engagement-plan.paper.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
 import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
-import {affirmIndependence, findUnaffirmedMembership, independenceCheckbox} from '../team/team.actions.ts'
+import {affirmIndependence, findPendingIndependenceAffirmation, independenceCheckbox} from '../team/team.actions.ts'
 import {copyProceduresPage, libraryProcedureOptions, maxOfferedProcedures} from './library.page.ts'
 import * as act from './procedure.actions.ts'
 import {procedureFields} from './procedure.fields.ts'
@@ -27,12 +31,12 @@ import {
   listProcedureTemplates,
 } from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
-import {programmeNotice, programmePage} from './programme.page.ts'
+import {buildProgrammeApprovalNotice, programmePage} from './programme.page.ts'
 import {
   assertEngagementOpen,
   assertOnTeam,
-  type EngagementWithFile,
-  loadEngagementWithFile,
+  type EngagementWithDetails,
+  loadEngagementWithDetails,
   loadRequestedEngagement,
   programmeCrumbs,
   teamMemberOptions,
@@ -63,7 +67,7 @@ const content = field.hidden(
     .transform((text) => cleanText(text ?? '')),
 )
 
-function requireOpen({engagement}: EngagementWithFile): void {
+function requireOpen({engagement}: EngagementWithDetails): void {
   assertEngagementOpen(engagement)
   if (hasReachedState(engagement, 'final-report')) throw conflict('programme.problem.reported')
 }
@@ -74,10 +78,10 @@ function requireOpen({engagement}: EngagementWithFile): void {
  */
 export function programmeRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showProgramme(ctx, deps))
-  router.get(`${base}/print`, (ctx) => showPrint(ctx, deps, programmeSheet))
-  router.get(`${engagementsPath}/:id/plan/print`, (ctx) => showPrint(ctx, deps, engagementPlanSheet))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx, deps, buildWorkProgrammePrintout))
+  router.get(`${engagementsPath}/:id/plan/print`, (ctx) => showPrint(ctx, deps, buildEngagementPlanPrintout))
 
-  const workedOn = async (ctx: Ctx) => assertOnTeam(ctx, deps, await loadEngagementWithFile(ctx, deps))
+  const workedOn = async (ctx: Ctx) => assertOnTeam(ctx, deps, await loadEngagementWithDetails(ctx, deps))
   async function withProcedure(ctx: Ctx) {
     const read = await workedOn(ctx)
     const row = orNotFound(read.file.procedures.find(({id}) => id === ctx.params.procedure))
@@ -86,14 +90,15 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   /**
    * Builds the assignee options: the current team, plus the procedure's current assignee even after leaving the team.
    */
-  function assignees({file}: EngagementWithFile, officialId?: string | null) {
+  function assignees({file}: EngagementWithDetails, officialId?: string | null) {
     const team = listTeamOnDate(file.small, deps.clock.today())
     const before = file.small.member.find(({who}) => who === officialId)
     const people = before && !team.some(({who}) => who === before.who) ? [...team, before] : team
     return {officialId: {options: teamMemberOptions(people)}}
   }
-  const affirmation = async ({engagement}: EngagementWithFile, {state}: Ctx) => ({
-    affirm: (await findUnaffirmedMembership(deps.db, engagement, state.caller.actor, deps.clock.today())) && {},
+  const affirmation = async ({engagement}: EngagementWithDetails, {state}: Ctx) => ({
+    affirm:
+      (await findPendingIndependenceAffirmation(deps.db, engagement, state.caller.actor, deps.clock.today())) && {},
   })
   const form = formGroup(router, deps, {
     messages: 'programme',
@@ -108,7 +113,8 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     widgets: async (read, _, ctx) => ({...assignees(read), ...(await affirmation(read, ctx))}),
     suggest: ({file}, {state}) => ({...firstProcedureDefaults(file), officialId: state.caller.actor.officialId}),
     version: () => 0,
-    check: ({sign, officialId}) => (sign && officialId === null ? [problemAt('officialId', 'form.required')] : []),
+    check: ({sign, officialId}) =>
+      sign && officialId === null ? [buildFieldError('officialId', 'form.required')] : [],
     async run(tx, {engagement: {id}}, {affirm, sign, ...input}, {version}) {
       if (sign) assertNotApiToken(tx)
       if (affirm) await affirmIndependence(tx, id)
@@ -244,7 +250,7 @@ async function loadOfferedTemplates(ctx: Ctx, {db}: Deps) {
  * the user, so that the form is never shown.
  */
 async function loadForReview(ctx: Ctx, deps: Deps) {
-  const {engagement, file} = await loadEngagementWithFile(ctx, deps)
+  const {engagement, file} = await loadEngagementWithDetails(ctx, deps)
   const {ability, actor} = ctx.state.caller
   if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden('programme.problem.notReviewer')
   const params = await loadProgrammeReviewParams(deps.db, file, deps.clock.today())
@@ -259,7 +265,7 @@ function reviewLead({engagement, file, reviewWay}: Awaited<ReturnType<typeof loa
 
 async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
   const {db, clock} = deps
-  const read = await loadEngagementWithFile(ctx, deps)
+  const read = await loadEngagementWithDetails(ctx, deps)
   const earlier = await findEarlierProgramme(db, read.engagement)
   const page = programmePage(
     {
@@ -280,13 +286,15 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/programme/show', {...page, signatures})
 }
 
-async function showPrint(ctx: Ctx, deps: Deps, draw: typeof engagementPlanSheet): Promise<void> {
-  const read = await loadEngagementWithFile(ctx, deps)
+async function showPrint(ctx: Ctx, deps: Deps, draw: typeof buildEngagementPlanPrintout): Promise<void> {
+  const read = await loadEngagementWithDetails(ctx, deps)
   const sheet = await draw(deps, read)
   const model = {...sheet, blocks: toBlockViews(sheet.blocks)}
   if (!isEngagementPlanDraft(read.file)) return showDocument(ctx, deps, 'audit/programme/print', model)
   const notes = [
-    ...(await notesForSigner(ctx, (t) => calloutLines(programmeNotice(read.file, {today: deps.clock.today(), t})))),
+    ...(await buildNotesForSigner(ctx, (t) =>
+      calloutToTextLines(buildProgrammeApprovalNotice(read.file, {today: deps.clock.today(), t})),
+    )),
     ...(await loadRecordWarningNotes(ctx, deps, 'Engagement', read.engagement.id)),
   ]
   await showDraftDocument(ctx, deps, 'audit/programme/print', model, notes)

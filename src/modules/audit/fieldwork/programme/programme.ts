@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from '../engagement/tables.ts'
-import {type MatrixRow, signedMatrixContent} from '../matrix/matrix.ts'
+import {getMatrixContentForSignOff, type MatrixRow} from '../matrix/matrix.ts'
 
 /**
  * Serialises the content that a work programme's signature covers: the procedures and the matrix. Assignees and due
@@ -20,7 +20,7 @@ export function programmeContent(all: readonly AuditProcedureTable[], matrix: re
     population,
     sample,
   }))
-  return JSON.stringify(matrix.length === 0 ? procedures : {procedures, matrix: signedMatrixContent(matrix)})
+  return JSON.stringify(matrix.length === 0 ? procedures : {procedures, matrix: getMatrixContentForSignOff(matrix)})
 }
 
 const signedRowsSchema = z.array(z.looseObject({id: z.string()}))
@@ -59,6 +59,7 @@ export function isMatrixApproved(signed: SignableProgramme): boolean {
   const approved = readSignedProgramme(listApprovals(signed).at(-1)?.content ?? '[]')
   const matrix = Array.isArray(approved) ? [] : approved.matrix
   return (
-    isProgrammeApproved(signed) || JSON.stringify(matrix) === JSON.stringify(signedMatrixContent(signed.matrix ?? []))
+    isProgrammeApproved(signed) ||
+    JSON.stringify(matrix) === JSON.stringify(getMatrixContentForSignOff(signed.matrix ?? []))
   )
 }

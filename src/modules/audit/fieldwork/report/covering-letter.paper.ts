@@ -10,17 +10,22 @@ import {
   listRecordDecisions,
   loadOfficeNames,
 } from '#services/approvals'
-import {type DocumentTemplate, loadLastEditionModel, readSignatureLines, shippedBody} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  loadLastEditionModel,
+  readSignatureLines,
+} from '#services/documents'
 import {type Day, isSameName} from '#thai'
 import {longDay} from '../../follow-up/finding/finding.paper.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
-import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
+import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
 import {listDistributions, listEngagementReports, listReportOrders, type ReportOrderRow} from './report.store.ts'
 import {engagementReportPath, isReportDecided} from './report.ts'
-import {reportOrderBlocks} from './report-document.ts'
+import {buildReportOrdersSection} from './report-document.ts'
 
 /**
  * Finds the distribution entry for sending the report's current version to the audited agency. That entry gives the
@@ -72,13 +77,13 @@ export const coveringLetter: DocumentTemplate = {
     const work = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
     const day = sending?.sentOn ?? deps.clock.today()
     const hasOrders = orders.length > 0
-    const {document, wording} = shippedBody({
+    const {document, wording} = buildBodyFromStandardWording({
       kind: hasOrders ? 'report-letter-orders' : 'report-letter',
       unitId: engagement.unitId,
       shipped: hasOrders ? defaultWordingWithOrders : defaultWordingWithoutOrders,
       required: {
         ผลการพิจารณา: [
-          ...(await reportOrderBlocks(db, engagement, orders, await listEngagementFindings(db, id))),
+          ...(await buildReportOrdersSection(db, engagement, orders, await listEngagementFindings(db, id))),
           ...labelledBlocks(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
         ],
       },
@@ -119,7 +124,11 @@ export const coveringLetter: DocumentTemplate = {
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'work')
     const isDraft = !(await findReportSentToAgency(db, id))
-    return {record: engagementRecord(engagement), href: coveringLetterPath(id), stage: isDraft ? 'draft' : 'frozen'}
+    return {
+      record: buildEngagementEventSubject(engagement),
+      href: coveringLetterPath(id),
+      stage: isDraft ? 'draft' : 'frozen',
+    }
   },
   // `unkept` lists past documents that still need archiving, and there are none. Before this template existed, offices
   // wrote the covering letter outside Mukda.

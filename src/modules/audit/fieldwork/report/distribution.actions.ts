@@ -1,12 +1,17 @@
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
-import {engagementRecord} from '../engagement/authorship.ts'
+import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementOver} from '../engagement/engagement.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
-import {allRecipients, documentIssueDate, findStepDistribution, type IssuedDocumentKind} from './distribution.ts'
+import {
+  allRecipients,
+  documentIssueDate,
+  findAutomaticDistributionEntry,
+  type IssuedDocumentKind,
+} from './distribution.ts'
 import type {NewDistribution} from './report.fields.ts'
 import {distributions, listDistributions} from './report.store.ts'
 
@@ -63,7 +68,7 @@ export async function recordDistribution(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: coveringLetter.name, subjectId: id, record: engagementRecord(engagement)},
+    {kind: coveringLetter.name, subjectId: id, record: buildEngagementEventSubject(engagement)},
     input,
   )
 }
@@ -80,7 +85,7 @@ export const distributionWithdrawal = distributions.withdrawal({
   },
   version: 'none',
   async apply(tx, entry, {reason}: ReasonOnlyInput, {deps, parent}) {
-    if (findStepDistribution(await listDistributions(tx.db, parent.id), entry.paper)?.id === entry.id)
+    if (findAutomaticDistributionEntry(await listDistributions(tx.db, parent.id), entry.paper)?.id === entry.id)
       throw conflict('auditCorrection.problem.ofStep')
     const before = await findReportSentToAgency(tx.db, parent.id)
     await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})

@@ -10,7 +10,7 @@ import {isTeamMember} from '../team/team.store.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {documentIssueDate} from './distribution.ts'
 import {distributions, listDistributions} from './report.store.ts'
-import {engagementReportMatter} from './report.ts'
+import {engagementReportApprovalKey} from './report.ts'
 
 const thai = translator('th')
 
@@ -18,7 +18,7 @@ const thai = translator('th')
 const archivedDocuments = [
   ['notice', 'audit-notice'],
   ['draft-report', 'draft-report'],
-  ['report', engagementReportMatter],
+  ['report', engagementReportApprovalKey],
 ] as const
 
 /** Returns the covering letter as an enclosure, once the letter has a number and has been archived. */
@@ -27,7 +27,7 @@ const numberedLetter = async (deps: Deps, id: string) =>
     ? [await loadIssuedEnclosure(deps, coveringLetter.name, id)]
     : []
 
-export const auditMail: DispatchSource = {
+export const auditDocumentEmailSource: DispatchSource = {
   async papers(deps, {ability, actor}, id) {
     const {db, clock} = deps
     const row = canSome(ability, 'work', 'Engagement') ? await visibleEngagement(db, ability, id) : undefined

@@ -1,7 +1,12 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type DocumentBody, documentCell, toDocumentView} from '#services/approvals'
-import {draftCallout, duplicateNumberQuestions, originalFields, showDocument} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
+  originalFields,
+  showDocument,
+} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
@@ -27,7 +32,7 @@ import {
   auditeePlaceholder,
   distributionPath,
   documentIssueDate,
-  findStepDistribution,
+  findAutomaticDistributionEntry,
   type IssuedDocumentKind,
   isIssuedDocumentKind,
   issuedDocumentKinds,
@@ -73,7 +78,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
     adapt: ({numbersLetter}) => (numbersLetter ? {} : {scan: null, signerChanges: null}),
     questions: async ({id, numbersLetter}, {letter, sentOn}) =>
       numbersLetter
-        ? duplicateNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id})
+        ? listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id})
         : [],
     widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: officeValueOptions(usual)} : null}),
     async values({engagement, paper, usual}) {
@@ -84,7 +89,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
     page: ({id, engagement, paper, numbersLetter}, t) => ({
       title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
       lead: engagement.title,
-      callout: numbersLetter ? draftCallout(t, coveringLetter.name, id, coveringLetterPath(id)) : null,
+      callout: numbersLetter ? buildDraftLinksNotice(t, coveringLetter.name, id, coveringLetterPath(id)) : null,
     }),
     run: (tx, {engagement, paper}, input) => recordDistribution(tx, deps, engagement.id, paper, input),
     flash: 'distribution.said.recorded',
@@ -174,7 +179,7 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
       rows: sent.map((row) => ({
         recipient: row.recipient,
         mistake:
-          works && row !== findStepDistribution(rows, documentKind)
+          works && row !== findAutomaticDistributionEntry(rows, documentKind)
             ? `${path}/${documentKind}/${row.id}/mistake`
             : null,
         letter: row.letter,

@@ -41,7 +41,7 @@ export const allRecipients = ({recipients, others}: {recipients: string[]; other
  * Finds the distribution entry that was created automatically when the audit notice or the draft report was issued.
  * That entry cannot be edited directly; it changes when the engagement's dates and letter numbers are corrected.
  */
-export const findStepDistribution = (
+export const findAutomaticDistributionEntry = (
   rows: readonly DistributionTable[],
   paper: string,
 ): DistributionTable | undefined =>

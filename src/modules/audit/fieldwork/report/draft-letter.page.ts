@@ -7,17 +7,17 @@ import {
   loadLetterhead,
   loadOfficeNames,
 } from '#services/approvals'
-import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay} from '#thai'
-import {chiefAuditorName} from '../../chief-auditor.store.ts'
+import {findChiefAuditorName} from '../../chief-auditor.store.ts'
 import {findingBlocks} from '../../follow-up/finding/finding.paper.ts'
 import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
-import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
+import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
-import {controlGapBlocks} from '../matrix/matrix.paper.ts'
+import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
 import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
 import {listDistributions} from './report.store.ts'
 import {engagementReportPath} from './report.ts'
@@ -28,7 +28,7 @@ export const draftLetterPath = (id: string): string => `${engagementReportPath(i
  * Whether the letter for the draft report can be drafted. This is already possible during fieldwork, because one form
  * both ends fieldwork and records the signed letter.
  */
-export const isDraftLetterOpen = (engagement: EngagementRow): boolean =>
+export const canPrepareDraftReportLetter = (engagement: EngagementRow): boolean =>
   !isConsulting(engagement) && !engagement.draftIssuedOn && ['fieldwork', 'draft-report'].includes(engagement.state)
 
 export const draftReportLetter: DocumentTemplate = {
@@ -36,7 +36,7 @@ export const draftReportLetter: DocumentTemplate = {
   view: 'audit/letter',
   async draw(deps, db, id) {
     const engagement = await engagementById(db, id)
-    if (!engagement || (!engagement.draftIssuedOn && !isDraftLetterOpen(engagement))) return null
+    if (!engagement || (!engagement.draftIssuedOn && !canPrepareDraftReportLetter(engagement))) return null
     const {draftIssuedOn} = engagement
     const day = draftIssuedOn ?? deps.clock.today()
     const findings = (await listEngagementFindings(db, id)).filter(
@@ -46,7 +46,7 @@ export const draftReportLetter: DocumentTemplate = {
     const from = await loadLetterhead(deps, db, engagement.unitId)
     const letter = (await listDistributions(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
     const to = await loadAuditeeAddressee(deps, db, engagement)
-    const gaps = controlGapBlocks({matrix: await loadEngagementMatrix(db, id), findings})
+    const gaps = buildControlGapReportSection({matrix: await loadEngagementMatrix(db, id), findings})
     const {document, wording} = letterBody(engagement, findings, names.unit, gaps)
     const sheet = buildMemorandumModel({
       title: `ร่างรายงานผลการ${formatAuditWorkPhrase(engagement.title)}`,
@@ -59,7 +59,7 @@ export const draftReportLetter: DocumentTemplate = {
     const model = {
       ...sheet,
       date: draftIssuedOn && sheet.date,
-      signerName: await chiefAuditorName(db, engagement.unitId, day),
+      signerName: await findChiefAuditorName(db, engagement.unitId, day),
       signer: formatOfficePosition('unit-head', names),
       responsibleUnit: names.unit,
       back: engagementReportPath(id),
@@ -68,8 +68,12 @@ export const draftReportLetter: DocumentTemplate = {
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
-    const isDraft = isDraftLetterOpen(engagement)
-    return {record: engagementRecord(engagement), href: draftLetterPath(id), stage: isDraft ? 'draft' : 'frozen'}
+    const isDraft = canPrepareDraftReportLetter(engagement)
+    return {
+      record: buildEngagementEventSubject(engagement),
+      href: draftLetterPath(id),
+      stage: isDraft ? 'draft' : 'frozen',
+    }
   },
   unkept: unarchivedDocumentsQuery('draft-report', 'engagement', 'draftIssuedOn'),
 }
@@ -93,7 +97,7 @@ function letterBody(
   // The response deadline is calculated from the letter's date. An unissued letter has no date yet, so both dates are
   // left blank to be written in by hand.
   const dueDay = engagement.draftIssuedOn ? due && formatDay(due, 'th', 'long') : '.'.repeat(32)
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: 'draft-report',
     unitId: engagement.unitId,
     shipped: defaultWording,

@@ -7,7 +7,7 @@ import type {Day} from '#thai'
 import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {saveFollowUp} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
 import {listEffectiveFollowUps} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {isFindingInFollowUp, isOrderStep} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {isFindingInFollowUp, isGovernorOrderEntry} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {calculateOrderEffectOnFinding, effectiveOrderDueDate} from './order.ts'
@@ -47,7 +47,7 @@ export async function revertOrdersOnFindings(tx: Tx, rows: FindingTable[], decis
   for (const {id} of rows) {
     const finding = await findings.locked(tx, id, null)
     const steps = await listEffectiveFollowUps(tx.db, id)
-    const step = steps.findLast((each) => isOrderStep(each) && each.id > decisionId)
+    const step = steps.findLast((each) => isGovernorOrderEntry(each) && each.id > decisionId)
     if (!step) continue
     const changes = step.wasDueOn && finding.dueOn === step.newDueOn ? {dueOn: step.wasDueOn} : {}
     await saveFollowUp(tx, finding, 'step-withdrawn', {onDay: tx.today, words: '', withdrawsId: step.id}, changes)

@@ -5,7 +5,11 @@ import type {Day} from '#thai'
 import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
 import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
 import {listEffectiveFollowUps} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {findLatestSettingSteps, isFindingInFollowUp, isOrderStep} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {
+  findLatestRepaymentAndDueDateEntries,
+  isFindingInFollowUp,
+  isGovernorOrderEntry,
+} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable, ReportOrderTable} from '../../follow-up/finding/tables.ts'
 import type {ReportOrderRow} from './report.store.ts'
 import {isOrderAboutFinding} from './report.ts'
@@ -24,14 +28,15 @@ export async function calculateOrderEffectOnFinding(
 ) {
   const own = orders.filter((order) => isOrderAboutFinding(order, finding))
   const steps = await listEffectiveFollowUps(db, finding.id)
-  if (!isFindingInFollowUp(finding) || (own.length === 0 && steps.findLast(isOrderStep)?.kind !== 'ordered'))
+  if (!isFindingInFollowUp(finding) || (own.length === 0 && steps.findLast(isGovernorOrderEntry)?.kind !== 'ordered'))
     return null
-  const setter = findLatestSettingSteps(steps).dueOn
-  const earlier = steps.filter((step) => isOrderStep(step) && step.newDueOn !== null)
+  const setter = findLatestRepaymentAndDueDateEntries(steps).dueOn
+  const earlier = steps.filter((step) => isGovernorOrderEntry(step) && step.newDueOn !== null)
   const unordered =
-    findLatestSettingSteps(steps.filter((step) => !isOrderStep(step))).dueOn?.newDueOn ?? earlier[0]?.wasDueOn
+    findLatestRepaymentAndDueDateEntries(steps.filter((step) => !isGovernorOrderEntry(step))).dueOn?.newDueOn ??
+    earlier[0]?.wasDueOn
   const days = own.flatMap((order) => effectiveOrderDueDate(order) ?? []).sort()
-  const day = days.at(-1) ?? (setter && isOrderStep(setter) ? unordered : null) ?? null
+  const day = days.at(-1) ?? (setter && isGovernorOrderEntry(setter) ? unordered : null) ?? null
   // Ignore a due date that had already passed when the order was signed.
   const hasPassed = days.length > 0 && days.every((each) => each < (onDay ?? ''))
   // An order must not cancel a deadline extension by accident. The extension stays in force if the order only repeats
@@ -51,7 +56,7 @@ export async function calculateOrderEffectOnFinding(
  * due date.
  * - `isDone` is true if all the findings were closed after the order was given.
  */
-export function ordersWithFindings(
+export function addFindingStatusToOrders(
   db: Reader,
   orders: readonly ReportOrderRow[],
   findings: FindingRow[],

@@ -2,10 +2,10 @@
 
 import {type Reader, translator} from '#core'
 import {type DocumentBlock, documentCell, headingBlock, labelledBlocks, numericCell} from '#services/approvals'
-import {shippedBody} from '#services/documents'
-import {type Day, formatBaht, formatNumber, typedBlocks} from '#thai'
+import {buildBodyFromStandardWording} from '#services/documents'
+import {type Day, formatBaht, formatNumber, parseTextIntoBlocks} from '#thai'
 import {parseResultSummary} from '../../analytics/analysis/result.ts'
-import {findTickSheet, isTickSheetConcluded, ownSampleKey} from '../../analytics/sampling/tick-sheet.ts'
+import {findTickSheet, isTickSheetConcluded, workingPaperSampleKey} from '../../analytics/sampling/tick-sheet.ts'
 import {
   agencyResponseBlocks,
   loadLatestResponsesByFinding,
@@ -24,12 +24,12 @@ import {engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {type EngagementFile, listMembershipsBegunBy} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {controlGapBlocks} from '../matrix/matrix.paper.ts'
+import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
 import {parseStoredSample} from '../paper/sample.ts'
 import {parseAttachedResults} from '../paper/working-paper.ts'
-import {calculateOrderEffectOnFinding, ordersWithFindings} from './order.ts'
+import {addFindingStatusToOrders, calculateOrderEffectOnFinding} from './order.ts'
 import {listLedgerSamples, listReportOrders, listWorkingPaperSamples, type ReportOrderRow} from './report.store.ts'
-import {engagementReportMatter} from './report.ts'
+import {engagementReportApprovalKey} from './report.ts'
 
 const t = translator('th')
 
@@ -59,17 +59,17 @@ export async function buildEngagementReportBody(db: Reader, file: EngagementFile
     const dueOn = (await calculateOrderEffectOnFinding(db, row, orders, on))?.dueOn ?? row.dueOn
     return {...row, dueOn, isProposedDay: dueOn !== row.dueOn}
   })
-  const proposed = await reportOrderBlocks(db, engagement, orders, findings)
+  const proposed = await buildReportOrdersSection(db, engagement, orders, findings)
   const payload = await loadLatestResponsesByFinding(db, await listConfirmedResponses(db, engagement.id))
   const editions = await listIssuedFindingEditions(db, engagement.id)
   const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
-  return shippedBody({
-    kind: engagementReportMatter,
+  return buildBodyFromStandardWording({
+    kind: engagementReportApprovalKey,
     unitId: engagement.unitId,
     shipped: defaultReportWording,
     required: {
-      ที่มา: await auditOriginBlocks(db, engagement),
-      บทสรุป: typedBlocks(report.summary),
+      ที่มา: await buildAuditOriginParagraph(db, engagement),
+      บทสรุป: parseTextIntoBlocks(report.summary),
       ข้อเสนอเพื่อสั่งการ: orders.length > 0 ? [headingBlock('ข้อเสนอเพื่อสั่งการ'), ...proposed] : [],
       ข้อมูลและผลการตรวจสอบ: [
         ...(orders.length > 0 ? [headingBlock('ข้อมูลการตรวจสอบ')] : []),
@@ -83,8 +83,8 @@ export async function buildEngagementReportBody(db: Reader, file: EngagementFile
           ],
         },
         ...overviewBlocks(findings),
-        ...(engagement.scope ? [headingBlock('ขอบเขต'), ...typedBlocks(engagement.scope)] : []),
-        ...(await reportSampleBlocks(db, engagement.id)),
+        ...(engagement.scope ? [headingBlock('ขอบเขต'), ...parseTextIntoBlocks(engagement.scope)] : []),
+        ...(await buildReportSamplingSection(db, engagement.id)),
         ...objectiveBlocks(file),
         ...conclusionBlocks(file),
       ],
@@ -96,9 +96,11 @@ export async function buildEngagementReportBody(db: Reader, file: EngagementFile
         ]),
         ...totalBlocks(findings.map((row) => ({...row, ...calculateFindingBalance(row)}))),
         ...withdrawnFindingBlocks(editions),
-        ...controlGapBlocks(file),
+        ...buildControlGapReportSection(file),
       ],
-      วิธีสอบทาน: report.disclosure ? [headingBlock('วิธีสอบทานงานตรวจสอบ'), ...typedBlocks(report.disclosure)] : [],
+      วิธีสอบทาน: report.disclosure
+        ? [headingBlock('วิธีสอบทานงานตรวจสอบ'), ...parseTextIntoBlocks(report.disclosure)]
+        : [],
     },
     optional: {
       เรื่องที่ตรวจสอบ: engagement.title,
@@ -110,7 +112,7 @@ export async function buildEngagementReportBody(db: Reader, file: EngagementFile
 }
 
 /** Builds the paragraph that states the audit's origin: the annual plan, or a special order. */
-export async function auditOriginBlocks(db: Reader, engagement: EngagementTable): Promise<DocumentBlock[]> {
+export async function buildAuditOriginParagraph(db: Reader, engagement: EngagementTable): Promise<DocumentBlock[]> {
   const {planItemId, fiscalYear, specialReason, specialLetter, specialDueOn} = engagement
   const parts = planItemId
     ? [
@@ -131,10 +133,10 @@ export async function auditOriginBlocks(db: Reader, engagement: EngagementTable)
  * with the submitted report to detect changes. Agency responses are excluded, so that a late response cannot delay the
  * governor's decision.
  */
-export const correctableReportBlocks = (file: EngagementFile): DocumentBlock[] => [
-  ...typedBlocks(file.engagement.scope),
+export const buildEditableReportSections = (file: EngagementFile): DocumentBlock[] => [
+  ...parseTextIntoBlocks(file.engagement.scope),
   ...(isConsulting(file.engagement)
-    ? typedBlocks(file.engagement.answer)
+    ? parseTextIntoBlocks(file.engagement.answer)
     : [
         {kind: 'facts' as const, rows: typeAndDateRows(file.engagement)},
         ...objectiveBlocks(file),
@@ -153,7 +155,7 @@ const defaultAdviceWording = `
   จึงเรียนมาเพื่อโปรดทราบ`
 
 const adviceBody = ({engagement, small}: EngagementFile, agency: string, {summary}: Report, on: Day | null) =>
-  shippedBody({
+  buildBodyFromStandardWording({
     kind: 'consulting-report',
     unitId: engagement.unitId,
     shipped: defaultAdviceWording,
@@ -167,9 +169,9 @@ const adviceBody = ({engagement, small}: EngagementFile, agency: string, {summar
           ],
         },
       ],
-      ขอบเขต: engagement.scope ? [headingBlock('ขอบเขตที่ตกลง'), ...typedBlocks(engagement.scope)] : [],
-      บทสรุป: typedBlocks(summary),
-      คำปรึกษา: typedBlocks(engagement.answer),
+      ขอบเขต: engagement.scope ? [headingBlock('ขอบเขตที่ตกลง'), ...parseTextIntoBlocks(engagement.scope)] : [],
+      บทสรุป: parseTextIntoBlocks(summary),
+      คำปรึกษา: parseTextIntoBlocks(engagement.answer),
     },
     optional: {
       ผู้ขอรับคำปรึกษา: engagement.askedBy ?? 'หน่วยรับบริการ',
@@ -183,7 +185,7 @@ const adviceBody = ({engagement, small}: EngagementFile, agency: string, {summar
  */
 function conclusionBlocks({engagement: {conclusion}, small: {objective}}: EngagementFile): DocumentBlock[] {
   const isRepeated = objective.length === 1 && objective[0]?.more === conclusion
-  return conclusion && !isRepeated ? [headingBlock('สรุปผลโดยรวม'), ...typedBlocks(conclusion)] : []
+  return conclusion && !isRepeated ? [headingBlock('สรุปผลโดยรวม'), ...parseTextIntoBlocks(conclusion)] : []
 }
 
 /** Formats the team's names, lead first. Omits members who left before fieldwork began or joined after the report. */
@@ -260,26 +262,28 @@ function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
  * Builds the report's numbered list of orders for the governor to give. Each order is one paragraph, unless its text
  * has several. If all orders are addressed to the audited agency, the agency's name is left out.
  */
-export async function reportOrderBlocks(
+export async function buildReportOrdersSection(
   db: Reader,
   {agencyId}: EngagementTable,
   orders: ReportOrderRow[],
   findings: FindingRow[],
 ) {
   const namesAgency = orders.some((order) => order.agencyId !== agencyId)
-  return (await ordersWithFindings(db, orders, findings)).flatMap(({number, agencyName, what, day, about, isDone}) => {
-    const typed = what.replace(/^(.*)\n(?=\(ผู้รับผิดชอบ)/, '$1 ')
-    const end = [day && `ภายในวันที่ ${longDay(day)}`, about && `(${about})`].filter(Boolean).join(' ')
-    const whole = [typed, end].join(typed.includes('\n') ? '\n\n' : ' ').trimEnd()
-    return labelledBlocks(namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`, isDone ? about : whole)
-  })
+  return (await addFindingStatusToOrders(db, orders, findings)).flatMap(
+    ({number, agencyName, what, day, about, isDone}) => {
+      const typed = what.replace(/^(.*)\n(?=\(ผู้รับผิดชอบ)/, '$1 ')
+      const end = [day && `ภายในวันที่ ${longDay(day)}`, about && `(${about})`].filter(Boolean).join(' ')
+      const whole = [typed, end].join(typed.includes('\n') ? '\n\n' : ' ').trimEnd()
+      return labelledBlocks(namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`, isDone ? about : whole)
+    },
+  )
 }
 
 /**
  * Builds the report's section on the samples in the working papers. A ledger sample that is attached to no working
  * paper was only a trial, and is omitted.
  */
-export async function reportSampleBlocks(db: Reader, engagementId: string): Promise<DocumentBlock[]> {
+export async function buildReportSamplingSection(db: Reader, engagementId: string): Promise<DocumentBlock[]> {
   const ofLedgers = await listLedgerSamples(db, engagementId)
   const samples = (await listWorkingPaperSamples(db, engagementId)).flatMap((paper) => {
     const entry = (key: string, title: string, method: string, counts: (number | null)[]) => {
@@ -298,7 +302,9 @@ export async function reportSampleBlocks(db: Reader, engagementId: string): Prom
     const own = parseStoredSample(paper.sample)
     const attached = ofLedgers.filter(({id}) => parseAttachedResults(paper).some((result) => result.id === id))
     return [
-      ...(own ? [entry(ownSampleKey, paper.title, `paper.sample.method.${own.method}`, [own.count, own.size])] : []),
+      ...(own
+        ? [entry(workingPaperSampleKey, paper.title, `paper.sample.method.${own.method}`, [own.count, own.size])]
+        : []),
       // Samples stored by earlier releases have no `population`, and were drawn from all ledger rows.
       ...attached.map(({id, title, kind, count, size, summary}) =>
         entry(id, title, `analysis.kind.${kind}.name`, [

@@ -11,7 +11,7 @@ import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {ordersWithFindings} from './order.ts'
+import {addFindingStatusToOrders} from './order.ts'
 import {listEngagementReports, listReportOrders} from './report.store.ts'
 import {engagementReportPath} from './report.ts'
 
@@ -45,7 +45,7 @@ export const listAmendmentsAfterReport = async (db: Reader, engagementId: string
 export async function listChangesSinceDecision(db: Reader, id: string, t: Translate) {
   const [report] = await listEngagementReports(db, id)
   const orders = report?.state === 'ordered' ? await listReportOrders(db, report.id) : []
-  const texts = (await ordersWithFindings(db, orders, await listEngagementFindings(db, id), t))
+  const texts = (await addFindingStatusToOrders(db, orders, await listEngagementFindings(db, id), t))
     .filter(({day, byWhen, isDone}) => day !== byWhen && !isDone)
     .map(({number, day, about}) =>
       t(day ? 'report.writtenDay.note' : 'report.order.moved', {number, day: day ?? '', about}),
@@ -72,7 +72,7 @@ export async function listChangesSinceReport(db: Reader, engagement: SubmittedEn
  * Describes the agency responses that the report lacks, with their reasons, for a signer who sees only the printed
  * report.
  */
-export const lateAnswerWarnings = async (
+export const buildLateResponseWarnings = async (
   db: Reader,
   engagement: SubmittedEngagement,
   t: Translate,
@@ -82,7 +82,7 @@ export const lateAnswerWarnings = async (
   )
 
 /** Builds the panel that shows approvers the agency responses missing from a report that awaits their decision. */
-export const lateAnswerPanels: NonNullable<Module['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
+export const loadLateResponsePanels: NonNullable<Module['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
   if (subject !== 'Engagement' || !canSome(ability, 'decide', 'DecisionStep')) return []
   const approvalRequest = await findOpenDecision(db, subject, id)
   const engagement =

@@ -10,13 +10,18 @@ import {findings, listEngagementFindings, lockEngagementFindings} from '../../fo
 import {startCorrectiveActions} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
 import {applyOfficeWording} from '../../memorandum.ts'
 import type {EngagementReportTable} from '../../tables.ts'
-import {calculateFactsAtReport, isReportedOnPaper} from '../engagement/at-report.ts'
+import {buildReportComplianceSnapshot, isReportedOnPaper} from '../engagement/at-report.ts'
 import {lockOpenEngagement, recordEngagementStep} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting, isEngagementOver} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {advanceEngagement, lastStepDay, revertReportSubmission, stepBlockedRefusal} from '../engagement/step.actions.ts'
+import {
+  advanceEngagement,
+  buildEngagementBlockedRefusal,
+  getLatestEngagementStageDate,
+  revertReportSubmission,
+} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {applyOrdersToFindings, revertOrdersOnFindings} from './order.actions.ts'
@@ -28,7 +33,7 @@ import {
   listReportOrders,
   reportOrders,
 } from './report.store.ts'
-import {buildReviewDisclosure, engagementReportMatter, isOrderAboutFinding, isReportDecided} from './report.ts'
+import {buildReviewDisclosure, engagementReportApprovalKey, isOrderAboutFinding, isReportDecided} from './report.ts'
 import {buildEngagementReportBody} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
@@ -133,19 +138,23 @@ export async function proposeEngagementReport(
   // snapshot are not updated, so compliance rules continue to judge the first submission.
   if (engagement.reportDecidedOn !== null) {
     const blocks = listEngagementBlockers('final-report', file, tx.today)
-    if (blocks.length > 0) throw stepBlockedRefusal(blocks)
+    if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
   } else {
-    const previous = lastStepDay(engagement) ?? day
+    const previous = getLatestEngagementStageDate(engagement) ?? day
     if (day < previous) throw invalidField('submittedOn', 'engagement.problem.beforeLastStep', {day: previous})
     await advanceEngagement(tx, engagement, 'final-report', day, {
       reportSubmittedOn: day,
       atReport: JSON.stringify(
-        calculateFactsAtReport({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
+        buildReportComplianceSnapshot({
+          ...file,
+          objectives: file.small.objective.length,
+          disclosed: disclosure !== null,
+        }),
       ),
     })
   }
   const decisionId = await submitForApproval(tx, deps, {
-    matter: engagementReportMatter,
+    matter: engagementReportApprovalKey,
     subjectId: engagementId,
     ...input,
     proposedOn: day,
@@ -184,7 +193,7 @@ export async function applyEngagementReportOutcome(tx: Tx, engagementId: string,
 export async function correctReportSubmissionDate(tx: Tx, id: string, reportSubmittedOn: Day): Promise<void> {
   const engagement = await engagements.locked(tx, id, null)
   if (engagement.reportDecidedOn !== null) return
-  const day = lastStepDay({...engagement, reportSubmittedOn: null})
+  const day = getLatestEngagementStageDate({...engagement, reportSubmittedOn: null})
   if (day && reportSubmittedOn < day) throw invalidField('proposedOn', 'engagement.problem.beforeLastStep', {day})
   await recordEngagementStep(tx, id, 'final-report', reportSubmittedOn, null)
   await engagements.change(tx, engagement, {reportSubmittedOn}, 'corrected')

@@ -5,7 +5,7 @@ import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
 import {displayedFindingParts, engagementFindingsPath, findingsPath} from '../../follow-up/finding/finding.ts'
 import {buildEngagementFindingRows} from '../../follow-up/finding/finding-list.page.ts'
-import type {ApprovalRef} from '../../paper-refs.ts'
+import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {
@@ -30,7 +30,7 @@ export type EngagementReportPageData = {
   names: ReadonlyMap<string, {name: string}>
   severities: readonly string[]
   blocks: EngagementBlocker[]
-  papers: ApprovalRef[]
+  papers: ApprovalRequestSummary[]
   since: {text: string; href: string}[]
 }
 
@@ -145,7 +145,7 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
  * Builds the page for an audit report that was issued on paper and entered later. Mukda does not have the report's
  * text, so the page shows only the entered details and the scan.
  */
-export const paperReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
+export const scannedReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
   ...pageHead(reader.t('report.one'), ...reportParentCrumbs(engagement, reader.t)),
   tabs: engagementTabs(engagement, reader, 'report'),
   panels: panels.filter(({view}) => view === 'from-paper/_panel'),
@@ -156,6 +156,6 @@ export const paperReportPage = (engagement: EngagementRow, panels: Panel[], read
 const ordersStatus = (report: EngagementReportTable | undefined) =>
   report?.state === 'ordered' ? 'given' : report?.state === 'noted' ? 'notGiven' : 'proposed'
 
-const isAmended = ({state, decisionId}: EngagementReportTable, papers: ApprovalRef[]): boolean =>
+const isAmended = ({state, decisionId}: EngagementReportTable, papers: ApprovalRequestSummary[]): boolean =>
   state === 'superseded' &&
   papers.some((each) => each.href === decisionPath(decisionId ?? '') && isIssuedState(each.state))

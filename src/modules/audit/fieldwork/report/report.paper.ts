@@ -4,7 +4,7 @@ import type {Reader} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  dutyReliefStake,
+  assessDutyWaiverConflictOfInterest,
   findMissingLines,
   listRecordDecisions,
 } from '#services/approvals'
@@ -12,7 +12,7 @@ import {readDocumentBody} from '#services/documents'
 import {bangkokDay} from '#thai'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {defineAuditMemorandum} from '../../memorandum.ts'
-import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
+import {loadAuditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
@@ -25,13 +25,13 @@ import {
   reopenEngagementReport,
 } from './report.actions.ts'
 import {listEngagementReports, listReportOrders} from './report.store.ts'
-import {buildReviewDisclosure, engagementReportMatter, engagementReportPath, isReportDecided} from './report.ts'
-import {auditOriginBlocks, buildEngagementReportBody, correctableReportBlocks} from './report-document.ts'
+import {buildReviewDisclosure, engagementReportApprovalKey, engagementReportPath, isReportDecided} from './report.ts'
+import {buildAuditOriginParagraph, buildEditableReportSections, buildEngagementReportBody} from './report-document.ts'
 import {listChangesSinceDecision} from './report-since.page.ts'
 import {summariseReport} from './report-summary.page.ts'
 
 export const engagementReportMemo = defineAuditMemorandum({
-  matter: engagementReportMatter,
+  matter: engagementReportApprovalKey,
   subject: 'Engagement',
   namesProposer: true,
   back: engagementReportPath,
@@ -55,10 +55,10 @@ export const engagementReportApproval: ApprovalKind = {
     if (!engagement) return []
     // Consulting reports, and reports submitted by earlier releases, have no paragraph on the audit's origin.
     const hasOrigin = document.blocks.some((block) => block.kind === 'labelled' && block.label === 'ที่มา')
-    const origin = hasOrigin ? await auditOriginBlocks(db, engagement) : []
+    const origin = hasOrigin ? await buildAuditOriginParagraph(db, engagement) : []
     return findMissingLines(document, [
       ...origin,
-      ...correctableReportBlocks(await readEngagementFile(db, engagement, on)),
+      ...buildEditableReportSections(await readEngagementFile(db, engagement, on)),
     ])
   },
   summarise: summariseReport,
@@ -66,7 +66,9 @@ export const engagementReportApproval: ApprovalKind = {
   requireAuthor: engagementReportMemo.requireAuthor,
   since: listChangesSinceDecision,
   stake: async (typing, id) =>
-    (await listEngagementReports(typing.db, id)).slice(1).some(isReportDecided) ? dutyReliefStake(typing) : {},
+    (await listEngagementReports(typing.db, id)).slice(1).some(isReportDecided)
+      ? assessDutyWaiverConflictOfInterest(typing)
+      : {},
   redate: correctReportSubmissionDate,
   propose: proposeEngagementReport,
   ended: applyEngagementReportOutcome,
@@ -81,7 +83,7 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
   const engagement = await engagementById(db, engagementId)
   const [report] = await listEngagementReports(db, engagementId)
   if (!engagement || !report || isReportedOnPaper(engagement)) return null
-  const unitName = (await auditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
+  const unitName = (await loadAuditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
   const more = report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''
   return {
     unitId: engagement.unitId,

@@ -32,7 +32,7 @@ import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
-import {auditProposalForm, listApprovalRefs} from '../../paper-refs.ts'
+import {buildAuditApprovalRequestForm, listApprovalRequestSummaries} from '../../paper-refs.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
@@ -42,7 +42,7 @@ import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {distributionPath} from './distribution.ts'
-import {draftReportLetter, isDraftLetterOpen} from './draft-letter.page.ts'
+import {canPrepareDraftReportLetter, draftReportLetter} from './draft-letter.page.ts'
 import {recordGovernorDueDate} from './order.actions.ts'
 import {
   discardReportRevision,
@@ -58,7 +58,7 @@ import {
   reportOrderFields,
   reportSubmittedOnField,
 } from './report.fields.ts'
-import {engagementReportPage, paperReportPage, reportParentCrumbs} from './report.page.ts'
+import {engagementReportPage, reportParentCrumbs, scannedReportPage} from './report.page.ts'
 import {engagementReportApproval, engagementReportMemo} from './report.paper.ts'
 import {listEngagementReports, listReportOrders} from './report.store.ts'
 import {draftOrderFromFinding, engagementReportPath, isOrderAboutFinding, isReportDecided} from './report.ts'
@@ -167,7 +167,7 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
       fields: {reason: correctionReason},
       run: (tx, {id}, {reason}) => action(tx, id, reason),
     })
-  const proposal = auditProposalForm(
+  const proposal = buildAuditApprovalRequestForm(
     engagementReportApproval,
     engagementReportMemo.name,
     (_: EngagementWithReport, t) => t('report.one'),
@@ -232,7 +232,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
       {subject: 'Engagement', id: engagement.id},
       ctx.state.lang,
     )
-    return show(ctx, deps, 'audit/report/on-paper', paperReportPage(engagement, panels, getPageReader(ctx, deps)))
+    return show(ctx, deps, 'audit/report/on-paper', scannedReportPage(engagement, panels, getPageReader(ctx, deps)))
   }
   const today = deps.clock.today()
   const file = await readEngagementFile(db, engagement, today)
@@ -245,7 +245,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     names: await agenciesById(db),
     severities: await loadSeverityLevels(db, today),
     blocks: listEngagementBlockers('final-report', file, today),
-    papers: await listApprovalRefs(db, 'Engagement', engagement.id),
+    papers: await listApprovalRequestSummaries(db, 'Engagement', engagement.id),
     since: await listChangesSinceReport(db, engagement, translatorFor(ctx)),
   }
   show(ctx, deps, 'audit/report/show', engagementReportPage(read, getPageReader(ctx, deps)))
@@ -284,7 +284,7 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const since: DocumentNote[] = (await listIssuedFindingEditions(deps.db, id)).map((each) =>
     editionNote(each, translatorFor(ctx)),
   )
-  const drafting = isDraftLetterOpen(engagement)
+  const drafting = canPrepareDraftReportLetter(engagement)
   if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', id)))
   await showIssuedDocument(ctx, deps, draftReportLetter, id, {since, drafting})
 }

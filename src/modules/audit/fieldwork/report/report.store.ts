@@ -1,6 +1,6 @@
 import {type Reader, withEvents} from '#core'
 import {readJson} from '#lib'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import {sampleKinds} from '../../analytics/analysis/analysis.ts'
 import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
@@ -73,7 +73,7 @@ export async function listReportOrders(db: Reader, reportId: string): Promise<Re
   const numbered = db.selectFrom('finding').select(['id', 'number']).where('state', '<>', 'withdrawn').orderBy('number')
   const named = ids.length > 0 ? await numbered.where('id', 'in', ids).execute() : []
   return rows.map((row) => {
-    const {agencyClosedOn: _, ...rest} = withAgency(row)
+    const {agencyClosedOn: _, ...rest} = withAgencyName(row)
     const own = named.filter(({id}) => row.findingIds?.includes(id))
     return {...rest, findings: own.map(({id}) => id), findingNumbers: own.map(({number}) => number).join(', ') || null}
   })

@@ -7,7 +7,7 @@ import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
 
-export const engagementReportMatter = 'engagement-report'
+export const engagementReportApprovalKey = 'engagement-report'
 
 export const engagementReportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
 

@@ -3,7 +3,7 @@ import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {type AttachResult, attachUploads} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import type {Upload} from '#web'
-import type {WrongFilesInput} from '../../wrong-files-form.ts'
+import type {MistakenFileRemovalInput} from '../../wrong-files-form.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementOver} from '../engagement/engagement.ts'
@@ -128,7 +128,7 @@ export const deliveryWithdrawal = documentRequests.withdrawal({
  * Removes files that were delivered by mistake. The delivery and its date stay recorded, and `deliveryWithdrawal`
  * withdraws those.
  */
-export async function removeDeliveredFiles(tx: Tx, engagementId: string, id: string, input: WrongFilesInput) {
+export async function removeDeliveredFiles(tx: Tx, engagementId: string, id: string, input: MistakenFileRemovalInput) {
   await lockEngagementForRequests(tx, engagementId)
   await documentRequests.locked(tx, id, null, {engagementId})
   await assertNotEvidence(tx.db, input.wrongScans)

@@ -1,6 +1,6 @@
 import type {Problem} from '#lib'
 import {field, type Input, type VersionedInput} from '#web'
-import {problemAt, requiredText} from '#web/fields'
+import {buildFieldError, requiredText} from '#web/fields'
 import {splitRequestLines} from './document-request.ts'
 
 /** How many documents can be requested at once. */
@@ -22,9 +22,9 @@ export function validateDocumentRequests({what, askedOn, dueOn}: Partial<Documen
   const lines = splitRequestLines(what ?? '')
   const isTooLong = lines.some(({length}) => length > maxLineLength)
   return [
-    ...(lines.length > maxLines ? [problemAt('what', 'auditee.problem.tooManyLines', {max: maxLines})] : []),
-    ...(isTooLong ? [problemAt('what', 'auditee.problem.lineTooLong', {max: maxLineLength})] : []),
-    ...(askedOn && dueOn && dueOn < askedOn ? [problemAt('dueOn', 'auditee.problem.dueBeforeAsked')] : []),
+    ...(lines.length > maxLines ? [buildFieldError('what', 'auditee.problem.tooManyLines', {max: maxLines})] : []),
+    ...(isTooLong ? [buildFieldError('what', 'auditee.problem.lineTooLong', {max: maxLineLength})] : []),
+    ...(askedOn && dueOn && dueOn < askedOn ? [buildFieldError('dueOn', 'auditee.problem.dueBeforeAsked')] : []),
   ]
 }
 

@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound, pluckIds} from '#lib'
 import {filesOfRecord, listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, getPageReader, type Routes, withdrawalForm} from '#web'
-import {wrongFilesForm} from '../../wrong-files-form.ts'
+import {buildMistakenFileRemovalForm} from '../../wrong-files-form.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, isEngagementOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
@@ -109,7 +109,7 @@ export function documentRequestRoutes(router: Routes, deps: Deps): void {
   form('files', {
     path: `${requestRoute}/files/removal`,
     load: ofRequest.load,
-    ...wrongFilesForm(({entry}: WithRequest) => filesOfRecord(deps.db, documentRequestSubject, entry.id)),
+    ...buildMistakenFileRemovalForm(({entry}: WithRequest) => filesOfRecord(deps.db, documentRequestSubject, entry.id)),
     run: (tx, {id, entry}, input) => removeDeliveredFiles(tx, id, entry.id, input),
   })
   form('hand', {

@@ -9,7 +9,7 @@ import {
   visible,
 } from '#core'
 import type {Day} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
 /**
@@ -62,7 +62,7 @@ export async function visibleDocumentRequest(
     .where('documentRequest.id', '=', id)
     .where(visible(ability, action, 'DocumentRequest', 'documentRequest'))
     .executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 const undeliveredQuery = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
@@ -83,7 +83,7 @@ export const listUndeliveredRequests = async (
   limit: number,
 ): Promise<DocumentRequestRow[]> =>
   (await undeliveredQuery(db, {rows: visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'), limit})).map(
-    withAgency,
+    withAgencyName,
   )
 
 const undeliveredCountsQuery = cachedQuery(

@@ -2,19 +2,19 @@
 // closes the engagement.
 import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
-import {duplicateNumberQuestions, originalFields} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, originalFields} from '#services/documents'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findings as findingRecords, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {closeFinding, verifyFinding} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
 import {
-  unreturnedReasonField,
-  unreturnedReasonWidget,
+  buildUnpaidClosureReasonWidget,
+  unpaidClosureReasonField,
   verificationFields,
 } from '../../follow-up/finding/follow-up/follow-up.fields.ts'
 import {hasAgencyEvidence} from '../../follow-up/finding/follow-up/follow-up.store.ts'
@@ -29,18 +29,18 @@ import {usualRecipientsSettingKey} from '../report/distribution.ts'
 import {distributionFields} from '../report/report.fields.ts'
 import {engagementReportPath} from '../report/report.ts'
 import {composeActions, currentEngagementVersion} from './compose.ts'
-import {findingSections, withLatestResponses} from './finding-sections.ts'
+import {buildFindingFormSections, withLatestResponses} from './finding-sections.ts'
 import {
-  assertSameJointVersion,
-  draftLinks,
+  assertCombinedVersionUnchanged,
+  buildDraftDocumentLinks,
+  calculateCombinedVersion,
+  createEngagementStageForms,
   flattenRowValues,
   getRecordForRow,
-  jointVersion,
-  loadStage,
-  numberedRows,
+  loadEngagementForStageForm,
+  repeatFieldsPerRecord,
   requireEngagementState,
   sectionedFormView,
-  stageForms,
   validateNoFutureDates,
 } from './stage-form.ts'
 
@@ -53,19 +53,19 @@ const verdictFields = {
     rows: 3,
   }),
   returned: verificationFields.returned,
-  unreturnedReason: unreturnedReasonField,
+  unreturnedReason: unpaidClosureReasonField,
   files: verificationFields.files,
 }
 type Verdict = Input<typeof verdictFields>
 
 const fields = {
   ...distributionFields,
-  letter: field.omissible(distributionFields.letter),
-  sentOn: field.omissible(distributionFields.sentOn),
-  way: field.omissible(distributionFields.way),
+  letter: field.asRemovableField(distributionFields.letter),
+  sentOn: field.asRemovableField(distributionFields.sentOn),
+  way: field.asRemovableField(distributionFields.way),
   ...originalFields,
-  verdicts: numberedRows(verdictFields),
-  onDay: field.omissible(field.actDay({label: 'stage.field.verifiedOn'})),
+  verdicts: repeatFieldsPerRecord(verdictFields),
+  onDay: field.asRemovableField(field.actDay({label: 'stage.field.verifiedOn'})),
   close: field.checkbox({help: true}),
 }
 
@@ -73,7 +73,7 @@ type Loaded = Awaited<ReturnType<typeof load>>
 type Finding = Loaded['findings'][number]
 
 async function load(ctx: Ctx, deps: Deps) {
-  const read = await loadStage(ctx, deps, 'work')
+  const read = await loadEngagementForStageForm(ctx, deps, 'work')
   const {engagement, file} = read
   const findings = []
   const open = (await listEngagementFindings(deps.db, engagement.id)).filter(isFindingOpenOrDraft)
@@ -87,18 +87,18 @@ async function load(ctx: Ctx, deps: Deps) {
     await readSetting(deps.db, usualRecipientsSettingKey('report'), deps.clock.today()),
     engagement,
   )
-  return {...read, findings, isSent, usual, version: jointVersion(engagement.version, isSent, findings)}
+  return {...read, findings, isSent, usual, version: calculateCombinedVersion(engagement.version, isSent, findings)}
 }
 
 export function engagementClosingRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
-  stageForms(router, deps)('closing', {
+  createEngagementStageForms(router, deps)('closing', {
     path: `${engagementPath(':id')}/closing`,
     load: (ctx: Ctx) => load(ctx, deps),
     requireOpen: (read) => requireEngagementState(read, 'follow-up'),
     fields,
     adapt: ({findings, isSent}) => ({
-      verdicts: numberedRows(verdictFields, findings),
+      verdicts: repeatFieldsPerRecord(verdictFields, findings),
       ...(isSent && {others: null, letter: null, sentOn: null, way: null, scan: null, signerChanges: null}),
       ...(findings.length === 0 && {onDay: null}),
     }),
@@ -107,8 +107,8 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       close: leads ? {} : null,
       ...flattenRowValues(findings, (finding) => ({
         returned: finding.toReturn === null ? null : {},
-        unreturnedReason: unreturnedReasonWidget(finding, {
-          label: unreturnedReasonField.widget.label,
+        unreturnedReason: buildUnpaidClosureReasonWidget(finding, {
+          label: unpaidClosureReasonField.widget.label,
           number: finding.number,
         }),
         files: finding.needsFile ? {neededWhen: 'stage.needed.evidence'} : {},
@@ -129,10 +129,10 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       ...verdicts.flatMap((verdict) => validateVerdict(getRecordForRow(findings, verdict.key), verdict)),
     ],
     questions: ({engagement: {id}}, {letter, sentOn}) =>
-      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id}),
     run(tx, read, input, {version}) {
       requireEngagementState(read, 'follow-up')
-      assertSameJointVersion(read, version)
+      assertCombinedVersionUnchanged(read, version)
       return sendAndClose(tx, deps, read, input)
     },
     flash: (isClosed) => (isClosed ? 'engagement.said.closed' : 'stage.form.closing.said'),
@@ -140,7 +140,7 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
 }
 
 function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, files}: Verdict) {
-  const at = (name: string, key: string) => [problemAt(rowField(name, id), key)]
+  const at = (name: string, key: string) => [buildFieldError(rowField(name, id), key)]
   // If the user chose to decide on this finding later, nothing is saved for it. Report an error if they also entered
   // text, an amount or files, so that the input is not silently lost.
   if (outcome === 'later') return words || returned || files.length > 0 ? at('outcome', 'stage.problem.noVerdict') : []
@@ -199,10 +199,10 @@ async function buildSections(deps: Deps, {engagement, findings, leads}: Loaded, 
       links: [
         {label: t('stage.link.report'), href: engagementReportPath(engagement.id)},
         {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},
-        ...draftLinks(t, coveringLetter.name, engagement.id),
+        ...buildDraftDocumentLinks(t, coveringLetter.name, engagement.id),
       ],
     },
-    ...(await findingSections(deps, noted, shown, t)),
+    ...(await buildFindingFormSections(deps, noted, shown, t)),
     {
       title: t('engagement.form.closure.title'),
       fields: ['onDay', 'close'],

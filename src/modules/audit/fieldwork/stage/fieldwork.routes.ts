@@ -1,29 +1,34 @@
 // The combined forms that start fieldwork (with the opening meeting) and end it (with the closing meeting and the draft
 // report).
 import type {Deps, Translate} from '#core'
-import {duplicateNumberQuestions, originalFields} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, field, type Routes} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {engagementFindingsPath, findingPath} from '../../follow-up/finding/finding.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
 import {hasMeeting, listEngagementBlockers} from '../engagement/gates.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
-import {endFieldwork, issueDraftReport, startFieldwork, stepBlockedRefusal} from '../engagement/step.actions.ts'
+import {
+  buildEngagementBlockedRefusal,
+  endFieldwork,
+  issueDraftReport,
+  startFieldwork,
+} from '../engagement/step.actions.ts'
 import {defaultResponseDueDate} from '../engagement/step.routes.ts'
 import {recordAuditMeeting} from '../meeting/audit-meeting.actions.ts'
 import {meetingFields} from '../meeting/audit-meeting.fields.ts'
 import {listAuditMeetings} from '../meeting/audit-meeting.store.ts'
-import type {EngagementWithFile} from '../programme/programme-loaders.ts'
+import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
 import {composeActions, currentEngagementVersion} from './compose.ts'
 import {
-  assertSameJointVersion,
-  draftLinks,
-  jointVersion,
-  loadStage,
+  assertCombinedVersionUnchanged,
+  buildDraftDocumentLinks,
+  calculateCombinedVersion,
+  createEngagementStageForms,
+  loadEngagementForStageForm,
   requireEngagementState,
   sectionedFormView,
-  stageForms,
   validateNoFutureDates,
   validateSignedOriginal,
 } from './stage-form.ts'
@@ -33,9 +38,9 @@ const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
 const minutes = field.textarea(20_000, {rows: 5, help: 'stage.help.minutes', ...forDraft})
 
 const wrapUpFields = {
-  heldOn: field.omissible(heldOn),
+  heldOn: field.asRemovableField(heldOn),
   place,
-  attendees: field.omissible(attendees),
+  attendees: field.asRemovableField(attendees),
   minutes,
   endedOn: field.actDay({label: 'engagement.form.fieldworkEnd.day', help: 'stage.help.endedOn'}),
   issue: field.checkbox({label: 'stage.field.issue', help: 'stage.help.issue'}),
@@ -46,20 +51,23 @@ const wrapUpFields = {
 }
 
 export function fieldworkRoutes(router: Routes, deps: Deps): void {
-  const form = stageForms(router, deps)
+  const form = createEngagementStageForms(router, deps)
   const today = () => deps.clock.today()
   const common = {
     async load(ctx: Ctx) {
-      const read = await loadStage(ctx, deps, 'lead')
-      return {...read, version: jointVersion(read.engagement.version, read.file.small.meeting, read.file.findings)}
+      const read = await loadEngagementForStageForm(ctx, deps, 'lead')
+      return {
+        ...read,
+        version: calculateCombinedVersion(read.engagement.version, read.file.small.meeting, read.file.findings),
+      }
     },
     messages: 'programme.meeting',
     version: (read: {version: number}) => read.version,
   }
   /** Throws if a precondition of the step is unmet, so that the user finds out before entering the minutes. */
-  function assertNotBlocked({file}: EngagementWithFile, to: 'fieldwork' | 'draft-report'): void {
+  function assertNotBlocked({file}: EngagementWithDetails, to: 'fieldwork' | 'draft-report'): void {
     const blocks = listEngagementBlockers(to, file, today())
-    if (blocks.length > 0) throw stepBlockedRefusal(blocks)
+    if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
   }
   form('opening', {
     path: `${engagementPath(':id')}/opening`,
@@ -76,7 +84,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     },
     check: ({onDay}) => validateNoFutureDates({onDay}, today()),
     async run(tx, read, {onDay, minutes, ...meeting}, submission) {
-      assertSameJointVersion(read, submission.version)
+      assertCombinedVersionUnchanged(read, submission.version)
       const {id, version} = read.engagement
       await startFieldwork(tx, id, {onDay, version})
       if (minutes) await recordAuditMeeting(tx, id, {...meeting, minutes, kind: 'opening', heldOn: onDay, version: 0})
@@ -108,13 +116,16 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       ...validateSignedOriginal(original, issue),
       ...validateNoFutureDates({heldOn, endedOn, onDay}, today()),
       ...Object.entries({...(!hasMeeting(file, 'closing') && {minutes}), letter, onDay, responseDueOn}).flatMap(
-        ([name, value]) => (issue && value === null ? problemAt(name, 'form.required') : []),
+        ([name, value]) => (issue && value === null ? buildFieldError(name, 'form.required') : []),
       ),
     ],
     questions: ({engagement: {id}}, {issue, letter, onDay}) =>
-      duplicateNumberQuestions(deps.db, issue ? letter : null, onDay, {kind: draftReportLetter.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, issue ? letter : null, onDay, {
+        kind: draftReportLetter.name,
+        subjectId: id,
+      }),
     async run(tx, read, input, submission) {
-      assertSameJointVersion(read, submission.version)
+      assertCombinedVersionUnchanged(read, submission.version)
       const {id, version} = read.engagement
       const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original} = input
       await composeActions(async (attempt) => {
@@ -141,7 +152,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function wrapUpSections({engagement, file}: EngagementWithFile, t: Translate) {
+function wrapUpSections({engagement, file}: EngagementWithDetails, t: Translate) {
   const drafts = file.findings.filter(({state}) => state === 'draft')
   return [
     {
@@ -158,7 +169,7 @@ function wrapUpSections({engagement, file}: EngagementWithFile, t: Translate) {
     {
       title: t('engagement.form.draftReport.title'),
       fields: ['issue', 'letter', 'onDay', 'responseDueOn', ...Object.keys(originalFields)],
-      links: draftLinks(t, draftReportLetter.name, engagement.id, draftLetterPath(engagement.id)),
+      links: buildDraftDocumentLinks(t, draftReportLetter.name, engagement.id, draftLetterPath(engagement.id)),
     },
   ]
 }

@@ -11,7 +11,7 @@ export type FindingWithResponse = FindingTable & {response: FindingResponseTable
 
 type SectionOptions = {parts: readonly (typeof displayedFindingParts)[number][]; pathOf(id: string): string}
 
-export async function findingSections(
+export async function buildFindingFormSections(
   deps: Deps,
   findings: readonly FindingWithResponse[],
   {parts, pathOf}: SectionOptions,

@@ -1,7 +1,7 @@
 // Chooses the main button on an engagement's page, which leads to the most useful next step for this user.
 import {can} from '#core'
 import type {Day} from '#thai'
-import type {PersonalReader} from '#web'
+import type {PageReaderWithActor} from '#web'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {type EngagementBlocker, engagementPath, isConsulting, nextEngagementState} from '../engagement/engagement.ts'
@@ -45,7 +45,7 @@ export function listRemainingBlockers(step: string, file: EngagementFile, today:
  * it begins with a slash.
  */
 type Step = {name: string; path: string}
-type StepContext = PersonalReader & {leads: boolean; isFree: boolean}
+type StepContext = PageReaderWithActor & {leads: boolean; isFree: boolean}
 
 const stepIf = (condition: unknown, name: string, path: string): Step[] => (condition ? [{name, path}] : [])
 
@@ -111,7 +111,7 @@ const stepsByState: Partial<Record<EngagementState, (file: EngagementFile, conte
  * Builds the user's suggested next step, or returns null if only the standard button for the next status applies.
  * `isFree` is true if the user could advance the engagement now.
  */
-export function suggestNextEngagementStep(file: EngagementFile, isFree: boolean, reader: PersonalReader) {
+export function suggestNextEngagementStep(file: EngagementFile, isFree: boolean, reader: PageReaderWithActor) {
   const {engagement} = file
   const {ability, today, t} = reader
   if (!canWorkOnEngagement(file, reader) || (isConsulting(engagement) && engagement.state !== 'planned')) return null

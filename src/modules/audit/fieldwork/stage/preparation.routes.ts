@@ -2,17 +2,17 @@
 
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
-import {duplicateNumberQuestions, originalFields} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {validateDateRangeOrder} from '../../planning/auditor/auditor.fields.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import {scheduleYearPath, slotPath} from '../../planning/schedule/slot.ts'
 import {countSpanDays} from '../../planning/schedule/working-time.ts'
-import {requireAuditors} from '../../set-up.ts'
+import {createHasAuditorsCheck} from '../../set-up.ts'
 import {engagementLineageId, engagementPath} from '../engagement/engagement.ts'
 import {suggestScopeFromLastAudit} from '../engagement/last-audit.panel.ts'
-import {auditNoticeLetter, noticeQuestions} from '../engagement/notice.page.ts'
+import {auditNoticeLetter, buildAuditNoticeDateWarnings} from '../engagement/notice.page.ts'
 import {auditorOptions} from '../team/team.routes.ts'
 import {teamPath} from '../team/team.ts'
 import {
@@ -23,13 +23,13 @@ import {
   type TeamWarning,
 } from './preparation.actions.ts'
 import {
-  assertSameJointVersion,
-  draftLinks,
-  jointVersion,
-  loadStage,
+  assertCombinedVersionUnchanged,
+  buildDraftDocumentLinks,
+  calculateCombinedVersion,
+  createEngagementStageForms,
+  loadEngagementForStageForm,
   requireEngagementState,
   sectionedFormView,
-  stageForms,
   validateNoFutureDates,
   validateSignedOriginal,
 } from './stage-form.ts'
@@ -39,7 +39,7 @@ const maxSpanDays = 366
 type Loaded = Awaited<ReturnType<typeof load>>
 
 async function load(ctx: Ctx, deps: Deps) {
-  const {engagement, file} = await loadStage(ctx, deps, 'lead')
+  const {engagement, file} = await loadEngagementForStageForm(ctx, deps, 'lead')
   const planned = await findApprovedPlanItem(deps.db, engagementLineageId(engagement))
   const members = currentAndFutureMembers(file, deps.clock.today())
   const auditors = await auditorOptions(ctx, deps, engagement, translatorFor(ctx))
@@ -52,17 +52,17 @@ async function load(ctx: Ctx, deps: Deps) {
     plannedMonths: readJson(planned?.item.months ?? '[]'),
     planYear: planned?.plan.fiscalYear ?? engagement.fiscalYear,
     lastScope: await suggestScopeFromLastAudit(deps.db, ctx.state.caller.ability, engagement),
-    version: jointVersion(engagement.version, members, file.small.slot),
+    version: calculateCombinedVersion(engagement.version, members, file.small.slot),
   }
 }
 
 export function preparationRoutes(router: Routes, deps: Deps): void {
-  stageForms(router, deps)('preparation', {
+  createEngagementStageForms(router, deps)('preparation', {
     path: `${engagementPath(':id')}/preparation`,
     load: (ctx: Ctx) => load(ctx, deps),
     requireOpen(read, ctx) {
       requireEngagementState(read, 'planned')
-      return requireAuditors(deps)(read, ctx)
+      return createHasAuditorsCheck(deps)(read, ctx)
     },
     fields: preparationFields,
     adapt: ({file}) => (file.small.objective.length > 0 ? {objective: null} : {}),
@@ -85,8 +85,8 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
     async questions({engagement, file}, {notify, letter, onDay, fromDay}) {
       if (!notify || !onDay) return []
       return [
-        ...noticeQuestions([...file.small.slot, {fromDay}], onDay),
-        ...(await duplicateNumberQuestions(deps.db, letter, onDay, {
+        ...buildAuditNoticeDateWarnings([...file.small.slot, {fromDay}], onDay),
+        ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
           kind: auditNoticeLetter.name,
           subjectId: engagement.id,
         })),
@@ -94,7 +94,7 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
     },
     async run(tx, read, input, {version}) {
       requireEngagementState(read, 'planned')
-      assertSameJointVersion(read, version)
+      assertCombinedVersionUnchanged(read, version)
       await prepareEngagement(tx, deps, read.file, input)
       return input.notify
     },
@@ -133,11 +133,11 @@ function validatePreparation(input: Partial<Input<typeof preparationFields>>, {m
     ...(fromDay || toDay ? (['fromDay', 'toDay'] as const) : []),
     ...(notify ? (['scope', 'letter', 'onDay'] as const) : []),
   ]
-  const problems = needed.filter((name) => input[name] === null).map((name) => problemAt(name, 'form.required'))
+  const problems = needed.filter((name) => input[name] === null).map((name) => buildFieldError(name, 'form.required'))
   if (leadId && !team.includes(leadId) && !members.some(({who}) => who === leadId))
-    problems.push(problemAt('leadId', 'stage.problem.leadNotOnTeam'))
+    problems.push(buildFieldError('leadId', 'stage.problem.leadNotOnTeam'))
   if (!fromDay || !toDay) return problems
-  if (countSpanDays({fromDay, toDay}) > maxSpanDays) problems.push(problemAt('toDay', 'stage.problem.overAYear'))
+  if (countSpanDays({fromDay, toDay}) > maxSpanDays) problems.push(buildFieldError('toDay', 'stage.problem.overAYear'))
   return [...problems, ...validateDateRangeOrder({fromDay, toDay})]
 }
 
@@ -167,7 +167,12 @@ function buildSections({engagement, file: {small}, members, plannedMonths, planY
     {
       title: t('stage.section.notice'),
       fields: ['notify', 'letter', 'onDay', ...Object.keys(originalFields)],
-      links: draftLinks(t, auditNoticeLetter.name, engagement.id, `${engagementPath(engagement.id)}/notice/print`),
+      links: buildDraftDocumentLinks(
+        t,
+        auditNoticeLetter.name,
+        engagement.id,
+        `${engagementPath(engagement.id)}/notice/print`,
+      ),
     },
   ]
 }

@@ -4,8 +4,8 @@ import type {Deps, Translate, Tx} from '#core'
 import {buildProposalForm} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
-import {problemAt} from '#web/fields'
-import {replyToAnswer} from '../../follow-up/finding/answer/answer.actions.ts'
+import {buildFieldError} from '#web/fields'
+import {replyToAgencyResponse} from '../../follow-up/finding/answer/answer.actions.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
 import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
@@ -23,21 +23,21 @@ import {
 import {engagementReportFields, reportOrderFields, reportSubmittedOnField} from '../report/report.fields.ts'
 import {engagementReportApproval} from '../report/report.paper.ts'
 import {listEngagementReports, listReportOrders} from '../report/report.store.ts'
-import {draftOrderFromFinding, engagementReportMatter, engagementReportPath} from '../report/report.ts'
+import {draftOrderFromFinding, engagementReportApprovalKey, engagementReportPath} from '../report/report.ts'
 import {composeActions} from './compose.ts'
-import {findingSections, withLatestResponses} from './finding-sections.ts'
+import {buildFindingFormSections, withLatestResponses} from './finding-sections.ts'
 import {listRemainingBlockers} from './next-step.page.ts'
 import {
-  assertSameJointVersion,
-  draftLinks,
+  assertCombinedVersionUnchanged,
+  buildDraftDocumentLinks,
+  calculateCombinedVersion,
+  createEngagementStageForms,
   flattenRowValues,
   getRecordForRow,
-  jointVersion,
-  loadStage,
-  numberedRows,
+  loadEngagementForStageForm,
+  repeatFieldsPerRecord,
   requireEngagementState,
   sectionedFormView,
-  stageForms,
 } from './stage-form.ts'
 
 const forReport = {optional: true, neededWhen: 'stage.needed.report'} as const
@@ -55,9 +55,9 @@ const proposal = buildProposalForm(engagementReportApproval.routes, 'audit.propo
 })
 
 const fields = {
-  replies: numberedRows(replyFields),
-  orders: numberedRows(draftFields),
-  objectives: numberedRows(objectiveFields),
+  replies: repeatFieldsPerRecord(replyFields),
+  orders: repeatFieldsPerRecord(draftFields),
+  objectives: repeatFieldsPerRecord(objectiveFields),
   conclusion: field.prose(8000, {label: 'engagement.conclusion', ...forReport}),
   ...engagementReportFields,
   propose: field.checkbox({help: true}),
@@ -71,7 +71,7 @@ type Loaded = Awaited<ReturnType<typeof load>>
 const withNumbers = <Row>(rows: Row[]) => rows.map((row, at) => ({...row, number: at + 1}))
 
 async function load(ctx: Ctx, deps: Deps) {
-  const {engagement, file, leads} = await loadStage(ctx, deps, 'work')
+  const {engagement, file, leads} = await loadEngagementForStageForm(ctx, deps, 'work')
   const today = deps.clock.today()
   const [report] = await listEngagementReports(deps.db, engagement.id)
   const objectives = withNumbers(await listEngagementObjectives(deps.db, engagement.id))
@@ -96,7 +96,7 @@ async function load(ctx: Ctx, deps: Deps) {
     orders: stored.length > 0 ? stored : drafts,
     blocks,
     proposes: leads && blocks.length === 0,
-    version: jointVersion(engagement.version, report?.version, objectives, findings, stored),
+    version: calculateCombinedVersion(engagement.version, report?.version, objectives, findings, stored),
   }
 }
 
@@ -108,15 +108,15 @@ const hasOneConclusion = ({objectives, engagement: {conclusion}}: Loaded): boole
   objectives.length === 1 && (conclusion === null || conclusion === objectives[0]?.conclusion)
 
 export function reportingRoutes(router: Routes, deps: Deps): void {
-  stageForms(router, deps)('reporting', {
+  createEngagementStageForms(router, deps)('reporting', {
     path: `${engagementPath(':id')}/reporting`,
     load: (ctx: Ctx) => load(ctx, deps),
     requireOpen: (read) => requireEngagementState(read, 'response'),
     fields,
     adapt: (read) => ({
-      replies: numberedRows(replyFields, read.findings.filter(awaitsAuditorReply)),
-      orders: numberedRows(draftFields, read.orders),
-      objectives: numberedRows(objectiveFields, read.objectives),
+      replies: repeatFieldsPerRecord(replyFields, read.findings.filter(awaitsAuditorReply)),
+      orders: repeatFieldsPerRecord(draftFields, read.orders),
+      objectives: repeatFieldsPerRecord(objectiveFields, read.objectives),
       ...(hasOneConclusion(read) && {conclusion: null}),
     }),
     widgets: async ({report, proposes}) => ({
@@ -139,17 +139,17 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     version: (read) => read.version,
     ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
     check: ({replies = [], orders = [], ...input}, read) => [
-      ...missingConclusions(input, read).map((name) => problemAt(name, 'form.required')),
+      ...missingConclusions(input, read).map((name) => buildFieldError(name, 'form.required')),
       ...replies.flatMap(({key, reply}) =>
-        input.propose && !reply ? problemAt(rowField('reply', key), 'form.required') : [],
+        input.propose && !reply ? buildFieldError(rowField('reply', key), 'form.required') : [],
       ),
       ...orders
         .filter(({what, byWhen}) => what && byWhen && byWhen < deps.clock.today())
-        .map(({key}) => problemAt(rowField('byWhen', key), 'report.problem.past')),
+        .map(({key}) => buildFieldError(rowField('byWhen', key), 'report.problem.past')),
     ],
     async run(tx, read, input, {version}) {
       requireEngagementState(read, 'response')
-      assertSameJointVersion(read, version)
+      assertCombinedVersionUnchanged(read, version)
       await saveConclusionsAndReplies(tx, read, input)
       await saveReportAndOrders(tx, read, input)
       const submission = {route: input.route, note: input.note, submittedOn: input.submittedOn}
@@ -187,7 +187,7 @@ async function saveConclusionsAndReplies(tx: Tx, read: Loaded, input: Input<type
   }
   for (const {key, reply} of input.replies) {
     const {response} = getRecordForRow(findings, key)
-    if (reply && response) await replyToAnswer(tx, key, {reply, answer: response.id, version: response.version})
+    if (reply && response) await replyToAgencyResponse(tx, key, {reply, answer: response.id, version: response.version})
   }
 }
 
@@ -210,7 +210,7 @@ const saveReportAndOrders = (tx: Tx, {engagement: {id}, report, orders, stored}:
 async function buildSections(deps: Deps, read: Loaded, t: Translate) {
   const {engagement, report, findings, stored, objectives, blocks, proposes} = read
   return [
-    ...(await findingSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
+    ...(await buildFindingFormSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
     {title: t('report.orders.proposed'), fields: stored.map(({id}) => id)},
     {
       title: t('engagement.objective.many'),
@@ -222,7 +222,12 @@ async function buildSections(deps: Deps, read: Loaded, t: Translate) {
       fields: ['summary', 'rating'],
       links:
         proposes && report
-          ? draftLinks(t, engagementReportMatter, engagement.id, `${engagementReportPath(engagement.id)}/print`)
+          ? buildDraftDocumentLinks(
+              t,
+              engagementReportApprovalKey,
+              engagement.id,
+              `${engagementReportPath(engagement.id)}/print`,
+            )
           : [],
     },
     {

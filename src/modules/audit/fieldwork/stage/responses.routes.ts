@@ -2,9 +2,9 @@
 // agency's letter.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {offerSigners, paperFields, requiredScansField} from '#services/from-paper'
+import {createSignerSuggestions, paperFields, requiredScansField} from '#services/from-paper'
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {
   hasAgencyHeadAccount,
   listAgencyEngagementFindings,
@@ -24,17 +24,17 @@ import {displayedFindingParts, findingPath} from '../../follow-up/finding/findin
 import {listFindingResponses} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {recordResponseLetter} from '../../from-paper/letter.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {loadEngagementWithFile} from '../programme/programme-loaders.ts'
+import {loadEngagementWithDetails} from '../programme/programme-loaders.ts'
 import {composeActions} from './compose.ts'
-import {type FindingWithResponse, findingSections, withLatestResponses} from './finding-sections.ts'
+import {buildFindingFormSections, type FindingWithResponse, withLatestResponses} from './finding-sections.ts'
 import {
-  assertSameJointVersion,
+  assertCombinedVersionUnchanged,
+  calculateCombinedVersion,
+  createEngagementStageForms,
   flattenRowValues,
   getRecordForRow,
-  jointVersion,
-  numberedRows,
+  repeatFieldsPerRecord,
   sectionedFormView,
-  stageForms,
   validateNoFutureDates,
 } from './stage-form.ts'
 
@@ -72,7 +72,7 @@ async function loadForAgency({params: {id = ''}, state}: Ctx, {db, clock}: Deps)
       findings.push({...finding, response: findCurrentResponses(await listFindingResponses(db, finding.id)).waiting})
   const confirms = findings.every((finding) => can(ability, 'confirm', 'Finding', finding))
   const hasHead = confirms || (await hasAgencyHeadAccount(db, findings[0]?.agencyId ?? '', clock.today()))
-  const version = jointVersion(findings.map(({id, edition, response}) => [id, edition, response?.version]))
+  const version = calculateCombinedVersion(findings.map(({id, edition, response}) => [id, edition, response?.version]))
   return {title: own[0]?.engagementTitle ?? '', findings, confirms, hasHead, version}
 }
 
@@ -84,8 +84,8 @@ function agencyRoutes(router: Routes, deps: Deps): void {
   })('responses', {
     path: responsesPath(':id'),
     requireOpen: requireFindings,
-    fields: {rows: numberedRows(agencyFields), confirm},
-    adapt: ({findings}) => ({rows: numberedRows(agencyFields, findings)}),
+    fields: {rows: repeatFieldsPerRecord(agencyFields), confirm},
+    adapt: ({findings}) => ({rows: repeatFieldsPerRecord(agencyFields, findings)}),
     widgets: ({confirms}) => (confirms ? {} : {confirm: null}),
     values: ({findings}) => flattenRowValues(findings, ({response}) => ({...response})),
     suggest: ({findings}) => ({
@@ -98,7 +98,7 @@ function agencyRoutes(router: Routes, deps: Deps): void {
     lead: ({title, findings}) => ({title, count: findings.length}),
     ...sectionedFormView(async ({findings, confirms, hasHead}: Awaited<ReturnType<typeof loadForAgency>>, t) => [
       {title: t('stage.section.noHead'), fields: [], note: hasHead ? null : t('stage.note.noHead')},
-      ...(await findingSections(deps, findings, {parts: displayedFindingParts, pathOf: agencyFindingPath}, t)),
+      ...(await buildFindingFormSections(deps, findings, {parts: displayedFindingParts, pathOf: agencyFindingPath}, t)),
       {title: t('auditee.response.confirm'), fields: ['confirm'], note: confirms ? null : t('stage.note.headConfirms')},
     ]),
     check: ({rows = []}, {findings}) => [
@@ -107,11 +107,11 @@ function agencyRoutes(router: Routes, deps: Deps): void {
         .filter(
           ({key, actionDueOn: day}) => day && day < deps.clock.today() && !getRecordForRow(findings, key).response,
         )
-        .map(({key}) => problemAt(rowField('actionDueOn', key), 'auditee.problem.dayPast')),
+        .map(({key}) => buildFieldError(rowField('actionDueOn', key), 'auditee.problem.dayPast')),
     ],
     async run(tx, read, {rows, confirm}, {version}) {
       requireFindings(read)
-      assertSameJointVersion(read, version)
+      assertCombinedVersionUnchanged(read, version)
       await composeActions(async (attempt) => {
         for (const {key, ...row} of rows)
           await attempt(
@@ -152,31 +152,37 @@ async function respond(
 }
 
 function letterRoutes(router: Routes, deps: Deps): void {
-  stageForms(router, deps)('responseLetter', {
+  createEngagementStageForms(router, deps)('responseLetter', {
     path: `${engagementPath(':id')}/response-letter`,
     async load(ctx: Ctx) {
-      const {engagement, file} = await loadEngagementWithFile(ctx, deps)
+      const {engagement, file} = await loadEngagementWithDetails(ctx, deps)
       if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)) throw forbidden()
       const unanswered = file.findings.filter(({state}) => state === 'issued')
       // A letter comes from a single agency, so include only the audited agency's findings.
       const findings = unanswered.filter(({agencyId}) => agencyId === engagement.agencyId)
-      return {engagement, file, findings: withLatestResponses(findings, []), version: jointVersion(findings)}
+      return {
+        engagement,
+        file,
+        findings: withLatestResponses(findings, []),
+        version: calculateCombinedVersion(findings),
+      }
     },
     requireOpen: requireFindings,
-    fields: {...letterFields, rows: numberedRows(textFields)},
-    adapt: ({findings}) => ({rows: numberedRows(textFields, findings)}),
-    widgets: ({findings: [first]}, t, ctx) => (first ? offerSigners(deps, 'agency-answered')(first, t, ctx) : {}),
+    fields: {...letterFields, rows: repeatFieldsPerRecord(textFields)},
+    adapt: ({findings}) => ({rows: repeatFieldsPerRecord(textFields, findings)}),
+    widgets: ({findings: [first]}, t, ctx) =>
+      first ? createSignerSuggestions(deps, 'agency-answered')(first, t, ctx) : {},
     suggest: ({findings}) => flattenRowValues(findings, (finding) => findingResponseDefaults(finding)),
     version: (read) => read.version,
     lead: ({engagement}) => ({agency: engagement.agencyName}),
     ...sectionedFormView(async ({findings}: {findings: FindingWithResponse[]}, t) => [
       {title: t('stage.section.letter'), fields: Object.keys(letterFields)},
-      ...(await findingSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
+      ...(await buildFindingFormSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
     ]),
     check: ({doneOn, rows = []}) => [...validateNoFutureDates({doneOn}, deps.clock.today()), ...checkRows(rows)],
     async run(tx, read, {rows, ...letter}, {version}) {
       requireFindings(read)
-      assertSameJointVersion(read, version)
+      assertCombinedVersionUnchanged(read, version)
       for (const {key, ...typed} of rows) {
         const finding = getRecordForRow(read.findings, key)
         await recordResponseLetter(tx, deps, key, {

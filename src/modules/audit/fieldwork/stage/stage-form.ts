@@ -2,33 +2,33 @@
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, pluckIds} from '#lib'
-import {draftCallout, type OriginalInput} from '#services/documents'
+import {buildDraftLinksNotice, type OriginalInput} from '#services/documents'
 import type {Day} from '#thai'
 import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
 import type {EngagementState} from '../engagement/tables.ts'
 import {
   assertOnTeam,
   crumbsToEngagement,
-  type EngagementWithFile,
-  loadEngagementWithFile,
+  type EngagementWithDetails,
+  loadEngagementWithDetails,
 } from '../programme/programme-loaders.ts'
 
-export const stageForms = (router: Routes, deps: Deps) =>
-  formGroup<EngagementWithFile>(router, deps, {
+export const createEngagementStageForms = (router: Routes, deps: Deps) =>
+  formGroup<EngagementWithDetails>(router, deps, {
     messages: 'stage',
     above: ({engagement}, t) => crumbsToEngagement(engagement, t),
   })
 
-export async function loadStage(ctx: Ctx, deps: Deps, action: 'lead' | 'work') {
-  const read = assertOnTeam(ctx, deps, await loadEngagementWithFile(ctx, deps))
+export async function loadEngagementForStageForm(ctx: Ctx, deps: Deps, action: 'lead' | 'work') {
+  const read = assertOnTeam(ctx, deps, await loadEngagementWithDetails(ctx, deps))
   const leads = can(ctx.state.caller.ability, 'lead', 'Engagement', read.engagement)
   if (action === 'lead' && !leads) throw forbidden()
   return {...read, leads}
 }
 
-export function requireEngagementState({engagement}: EngagementWithFile, ...states: EngagementState[]): void {
+export function requireEngagementState({engagement}: EngagementWithDetails, ...states: EngagementState[]): void {
   if (!states.includes(engagement.state)) throw conflict('engagement.problem.notNext')
 }
 
@@ -36,30 +36,32 @@ export function requireEngagementState({engagement}: EngagementWithFile, ...stat
  * Derives one version number for a form that shows several records. It changes whenever a record is changed, added or
  * removed.
  */
-export const jointVersion = (...records: unknown[]): number =>
+export const calculateCombinedVersion = (...records: unknown[]): number =>
   Number.parseInt(hash('sha256', JSON.stringify(records)).slice(0, 12), 16)
 
 /**
  * Throws a conflict if the records have changed since the form was shown. The actions later check each record's version
  * again under its lock.
  */
-export function assertSameJointVersion(loaded: {version: number}, version: number): void {
+export function assertCombinedVersionUnchanged(loaded: {version: number}, version: number): void {
   if (loaded.version !== version) throw conflict('refusal.changed')
 }
 
 export const validateNoFutureDates = (days: Record<string, Day | null | undefined>, today: Day) =>
-  Object.entries(days).flatMap(([name, day]) => (day && day > today ? problemAt(name, 'audit.problem.notYet') : []))
+  Object.entries(days).flatMap(([name, day]) =>
+    day && day > today ? buildFieldError(name, 'audit.problem.notYet') : [],
+  )
 
 /**
  * Returns an error if the user uploads the scan of a signed letter but does not choose to record the letter. The scan
  * is stored with the letter's record, so it would be lost.
  */
 export const validateSignedOriginal = ({scan, signerChanges}: OriginalInput, recordsLetter: boolean | undefined) =>
-  !recordsLetter && (scan || signerChanges) ? [problemAt('scan', 'stage.problem.scanWithoutLetter')] : []
+  !recordsLetter && (scan || signerChanges) ? [buildFieldError('scan', 'stage.problem.scanWithoutLetter')] : []
 
 /** A section's links to the wording editor and to the printed draft of a document. */
-export const draftLinks = (t: Translate, name: string, id: string, printHref?: string) =>
-  draftCallout(t, name, id, printHref).items.map(({text, href}) => ({label: text, href}))
+export const buildDraftDocumentLinks = (t: Translate, name: string, id: string, printHref?: string) =>
+  buildDraftLinksNotice(t, name, id, printHref).items.map(({text, href}) => ({label: text, href}))
 
 /**
  * Finds the record that a repeated form row belongs to. The record always exists, because the form accepts only rows
@@ -72,7 +74,10 @@ export const getRecordForRow = <R extends {id: string}>(records: readonly R[], k
  * Repeats a set of fields for each record. The labels include the record's number, so that the error summary
  * distinguishes them.
  */
-export const numberedRows = <F extends Fields>(fields: F, records: readonly {id: string; number: number}[] = []) =>
+export const repeatFieldsPerRecord = <F extends Fields>(
+  fields: F,
+  records: readonly {id: string; number: number}[] = [],
+) =>
   field.rows({
     keys: pluckIds(records),
     fieldsOf(key) {

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
 import {auditorKin} from './auditor-kin.store.ts'
-import type {NewKin} from './team.fields.ts'
+import type {NewAuditorRelative} from './team.fields.ts'
 
 /**
  * Loads an auditor and checks that the actor may perform `action` on the auditor's relatives.
@@ -17,7 +17,7 @@ async function requireAuditor(tx: Tx, officialId: string, action: Action<'Audito
 }
 
 /** Records a relative of an auditor who works at an agency. @throws Refusal invalid at `agencyId` */
-export async function recordAuditorKin(tx: Tx, officialId: string, input: NewKin): Promise<void> {
+export async function recordAuditorRelative(tx: Tx, officialId: string, input: NewAuditorRelative): Promise<void> {
   const {unitId} = await requireAuditor(tx, officialId, 'edit')
   if (!(await listAuditableAgencies(tx.db)).some(({id}) => id === input.agencyId))
     throw invalidField('agencyId', 'form.choiceUnknown')
@@ -28,7 +28,7 @@ export async function recordAuditorKin(tx: Tx, officialId: string, input: NewKin
  * Records the last date on which an auditor's relative worked at the agency.
  * @throws Refusal conflict: the record has changed meanwhile
  */
-export async function endAuditorKin(
+export async function endRelativeEmployment(
   tx: Tx,
   officialId: string,
   kinId: string,
@@ -42,12 +42,12 @@ export async function endAuditorKin(
  * Records in an auditor's history that another user viewed the auditor's relatives. Auditors viewing their own
  * relatives are not recorded.
  */
-export async function recordKinViewed(tx: Tx, officialId: string): Promise<void> {
+export async function logAuditorRelativesViewed(tx: Tx, officialId: string): Promise<void> {
   const row = await requireAuditor(tx, officialId, 'read')
   tx.record({type: 'audit.auditor-kin.viewed', subject: 'Auditor', subjectId: officialId, unitId: row.unitId})
 }
 
-export const kinWithdrawal = auditorKin.withdrawal({
+export const auditorRelativeWithdrawal = auditorKin.withdrawal({
   parent: (tx, id) => requireAuditor(tx, id, 'edit'),
   of: 'officialId',
   version: 'none',

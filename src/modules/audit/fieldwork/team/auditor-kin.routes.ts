@@ -17,10 +17,15 @@ import {
 import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from '../../planning/auditor/auditor.ts'
-import {endAuditorKin, kinWithdrawal, recordAuditorKin, recordKinViewed} from './auditor-kin.actions.ts'
-import {type KinRow, listAuditorKin} from './auditor-kin.store.ts'
-import {kinPath} from './auditor-kin.ts'
-import {kinFields} from './team.fields.ts'
+import {
+  auditorRelativeWithdrawal,
+  endRelativeEmployment,
+  logAuditorRelativesViewed,
+  recordAuditorRelative,
+} from './auditor-kin.actions.ts'
+import {type AuditorRelativeRow, listAuditorRelatives} from './auditor-kin.store.ts'
+import {auditorRelativesPath} from './auditor-kin.ts'
+import {auditorRelativeFields} from './team.fields.ts'
 
 const auditorCrumbs = (auditor: AuditorRow, t: Translate) => [
   {label: t('audit.auditors.title'), href: auditorsPath},
@@ -28,8 +33,8 @@ const auditorCrumbs = (auditor: AuditorRow, t: Translate) => [
 ]
 
 /** The relatives of an auditor who work at agencies. */
-function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: PageReader) {
-  const path = kinPath(auditor.id)
+function kinPage(auditor: AuditorRow, rows: readonly AuditorRelativeRow[], {ability, t}: PageReader) {
+  const path = auditorRelativesPath(auditor.id)
   const canEdit = can(ability, 'edit', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
   return {
     ...pageHead(t('team.kinPage.title'), ...auditorCrumbs(auditor, t)),
@@ -54,31 +59,31 @@ function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: Pag
 const kinRoute = `${auditorsPath}/:id/kin`
 
 /** Routes for an auditor's relatives, which only that auditor and the chief audit executive may see. */
-export function auditorKinRoutes(router: Routes, deps: Deps): void {
+export function auditorRelativeRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<AuditorRow>(router, deps, {
     messages: 'team',
     load: (ctx) => loadAuditor(ctx, deps, 'edit'),
-    above: (row, t) => [...auditorCrumbs(row, t), {label: t('team.kinPage.title'), href: kinPath(row.id)}],
+    above: (row, t) => [...auditorCrumbs(row, t), {label: t('team.kinPage.title'), href: auditorRelativesPath(row.id)}],
   })
   listRoutes(router, deps, {path: kinRoute, view: 'audit/auditor/kin', page: (ctx) => loadKin(ctx, deps)})
   form('kin', {
     path: `${kinRoute}/new`,
     postTo: kinRoute,
-    fields: kinFields,
+    fields: auditorRelativeFields,
     widgets: async () => ({
       agencyId: {options: agencyOptions(await listAuditableAgencies(deps.db))},
     }),
     version: () => 0,
-    run: (tx, {id}, input) => recordAuditorKin(tx, id, input),
+    run: (tx, {id}, input) => recordAuditorRelative(tx, id, input),
     flash: 'team.said.kinRecorded',
   })
-  const loadRelative = loadEntry(deps, (ctx) => loadAuditor(ctx, deps, 'edit'), listAuditorKin, 'kin')
+  const loadRelative = loadEntry(deps, (ctx) => loadAuditor(ctx, deps, 'edit'), listAuditorRelatives, 'kin')
   // Viewing the name of an auditor's relative must be logged, and only the list page does that. This form therefore
   // shows the relationship but not the name.
   form('withdrawal', {
     path: `${kinRoute}/:kin/mistake`,
     load: loadRelative,
-    ...withdrawalForm(deps, kinWithdrawal),
+    ...withdrawalForm(deps, auditorRelativeWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({what: t(`team.relation.${entry.relation}`)}),
   })
@@ -86,14 +91,14 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     path: `${kinRoute}/:kin/end`,
     async load(ctx: Ctx) {
       const row = await loadAuditor(ctx, deps, 'edit')
-      const relative = (await listAuditorKin(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
+      const relative = (await listAuditorRelatives(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
       if (!relative) throw notFound()
       return {...row, relative}
     },
     fields: {endedOn: field.date({label: 'team.field.kinLastDay'})},
     values: () => ({endedOn: deps.clock.today()}),
     version: ({relative}) => relative.version,
-    run: (tx, {id, relative}, {endedOn}, {version}) => endAuditorKin(tx, id, relative.id, {endedOn, version}),
+    run: (tx, {id, relative}, {endedOn}, {version}) => endRelativeEmployment(tx, id, relative.id, {endedOn, version}),
     flash: 'team.said.kinEnded',
   })
 }
@@ -113,6 +118,7 @@ async function loadAuditor(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): 
 async function loadKin(ctx: Ctx, deps: Deps) {
   const row = await loadAuditor(ctx, deps, 'read')
   const {caller} = ctx.state
-  if (caller.actor.officialId !== row.id) await recordReadAccess(deps, caller, (tx) => recordKinViewed(tx, row.id))
-  return kinPage(row, await listAuditorKin(deps.db, row.id), getPageReader(ctx, deps))
+  if (caller.actor.officialId !== row.id)
+    await recordReadAccess(deps, caller, (tx) => logAuditorRelativesViewed(tx, row.id))
+  return kinPage(row, await listAuditorRelatives(deps.db, row.id), getPageReader(ctx, deps))
 }

@@ -1,7 +1,7 @@
 // Queries on `auditor_kin`, the table of auditors' relatives who work at agencies.
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import {type Day, fullName} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 
 export const auditorKin = withEvents('auditorKin', {
   subject: 'AuditorKin',
@@ -13,7 +13,7 @@ export const auditorKin = withEvents('auditorKin', {
 })
 
 /** The relatives of one auditor, those who still work at the agency first. */
-export async function listAuditorKin(db: Reader, officialId: string) {
+export async function listAuditorRelatives(db: Reader, officialId: string) {
   const rows = await db
     .selectFrom('auditorKin')
     .innerJoin('unit as agency', 'agency.id', 'auditorKin.agencyId')
@@ -24,10 +24,10 @@ export async function listAuditorKin(db: Reader, officialId: string) {
     .where('auditorKin.withdrawnReason', 'is', null)
     .orderBy('auditorKin.id')
     .execute()
-  return rows.map(withAgency).sort((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null))
+  return rows.map(withAgencyName).sort((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null))
 }
 
-export type KinRow = Awaited<ReturnType<typeof listAuditorKin>>[number]
+export type AuditorRelativeRow = Awaited<ReturnType<typeof listAuditorRelatives>>[number]
 
 const withUnit = (db: Reader) =>
   db
@@ -36,14 +36,14 @@ const withUnit = (db: Reader) =>
     .select(['auditorKin.id', 'auditorKin.officialId', 'official.unitId'])
 
 /** The ids of the relatives the reader may see, as a subquery. */
-export const visibleKinIds = (db: Reader, ability: Ability) =>
+export const selectVisibleRelativeIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom(withUnit(db).as('kin'))
     .select('kin.id')
     .where(visible(ability, 'read', 'AuditorKin', 'kin'))
 
 /** Maps the id of each relative's record to the name of the auditor concerned. */
-export async function kinNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadAuditorNamesByRelativeId(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('auditorKin')
     .innerJoin('official', 'official.id', 'auditorKin.officialId')
@@ -54,7 +54,7 @@ export async function kinNames(db: Reader, ids: string[]): Promise<Map<string, s
 }
 
 /** Lists the relatives of an audit unit's auditors, limited to relatives who still work at an agency on `day`. */
-export async function listAuditUnitKin(
+export async function listAuditUnitRelatives(
   db: Reader,
   unitId: string,
   day: Day,

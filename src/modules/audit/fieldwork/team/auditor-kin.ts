@@ -1,6 +1,6 @@
 // Relatives of an auditor who work at an agency. Kept only because independence requires it, and visible to few.
 import {auditorPath} from '../../planning/auditor/auditor.ts'
 
-export const kinPath = (officialId: string): string => `${auditorPath(officialId)}/kin`
+export const auditorRelativesPath = (officialId: string): string => `${auditorPath(officialId)}/kin`
 
 export const relations = ['spouse', 'parent', 'child', 'sibling', 'in-law', 'other'] as const

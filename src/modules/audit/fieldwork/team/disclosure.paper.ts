@@ -2,10 +2,10 @@
 import {can, type Reader, rowById} from '#core'
 import {notFound} from '#lib'
 import {formatOfficePosition, linesToBlocks, loadOfficeNames} from '#services/approvals'
-import {type DocumentTemplate, findLastEditionNumber, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate, findLastEditionNumber} from '#services/documents'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
-import {auditorNames} from '../../planning/auditor/auditor.store.ts'
+import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isEngagementOver} from '../engagement/engagement.ts'
 import {teamPath} from './team.ts'
@@ -38,8 +38,8 @@ export const disclosureMemo: DocumentTemplate = {
     const day = row.disclosedOn ?? deps.clock.today()
     const engagement = await withAgencyNameOn(db, read.engagement, day)
     const {unitId} = engagement
-    const signerName = (await auditorNames(db, [row.officialId], day)).get(row.officialId) ?? ''
-    const body = shippedBody({
+    const signerName = (await loadAuditorNames(db, [row.officialId], day)).get(row.officialId) ?? ''
+    const body = buildBodyFromStandardWording({
       kind: 'impairment-disclosure',
       unitId,
       shipped: defaultWording,

@@ -3,7 +3,7 @@ import {type Action, can} from '#core'
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {kinPath} from './auditor-kin.ts'
+import {auditorRelativesPath} from './auditor-kin.ts'
 import {type Impairment, impairmentKey, personalReasonMessage} from './impairment.ts'
 
 /**
@@ -47,7 +47,7 @@ function buildImpairmentRow(
             safeguard: row.safeguard ?? '',
           })
         : null,
-    kin: kind === 'kin' && may('read', 'AuditorKin') ? kinPath(officialId) : null,
+    kin: kind === 'kin' && may('read', 'AuditorKin') ? auditorRelativesPath(officialId) : null,
     end:
       isOwn && kind === 'declared' && row && row.endedOn === null && may('declare')
         ? `${path}/impairments/${row.id}/end`

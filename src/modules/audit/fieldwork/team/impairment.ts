@@ -5,7 +5,7 @@ import type {Message} from '#lib'
 import {addDays, addMonths, type Day} from '#thai'
 import {incompatibleDuties} from '../../planning/auditor/auditor.ts'
 import type {AuditorDutyTable} from '../../tables.ts'
-import type {AuditorKinTable, EngagementTable, ImpairmentKind, ImpairmentTable} from '../engagement/tables.ts'
+import type {AuditorRelativeTable, EngagementTable, ImpairmentKind, ImpairmentTable} from '../engagement/tables.ts'
 import {findUnitsCoveredByAudit, type UnitState} from './units-concerned.ts'
 
 /**
@@ -54,7 +54,7 @@ export type ImpairmentRecords = {
   postings: Posting[]
   units: UnitState[]
   duties: Pick<AuditorDutyTable, 'id' | 'officialId' | 'kind' | 'what' | 'agencyId' | 'fromDay' | 'toDay'>[]
-  kin: Pick<AuditorKinTable, 'id' | 'officialId' | 'agencyId' | 'endedOn'>[]
+  kin: Pick<AuditorRelativeTable, 'id' | 'officialId' | 'agencyId' | 'endedOn'>[]
   advised: ConsultingMembership[]
   firstSlot: Day | null
   chiefs: string[]
@@ -218,7 +218,7 @@ export const impairmentKey = ({kind, reference, row}: Pick<Impairment, 'kind' | 
 type WithImpairments = {impairments: readonly Pick<Impairment, 'officialId' | 'kind' | 'bars' | 'disclosed'>[]}
 
 /** For the report: how many members of the team worked at the agency within a year before the audit. */
-export const countAuditorsWithinLookBack = ({impairments}: WithImpairments): number =>
+export const countAuditorsInCoolingOff = ({impairments}: WithImpairments): number =>
   new Set(impairments.filter(({kind}) => kind === 'look-back').map(({officialId}) => officialId)).size
 
 /**

@@ -1,6 +1,6 @@
 import {type Tx, translator} from '#core'
 import {addDays, type Day} from '#thai'
-import {auditorNames} from '../../planning/auditor/auditor.store.ts'
+import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
 import {listTeamMembersFrom} from '../../planning/schedule/slot.store.ts'
 import type {DateSpan} from '../../planning/schedule/working-time.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
@@ -29,7 +29,7 @@ export async function joinTeam(
     .at(-1)
   const joined = {officialId, fromDay: left ? addDays(left, 1) : since}
   const led = team.some(({role, toDay: until}) => role === 'lead' && (until === null || until >= tx.today))
-  const names = await auditorNames(tx.db, [officialId])
+  const names = await loadAuditorNames(tx.db, [officialId])
   await engagementMembers.add(
     tx,
     {engagementId: engagement.id, ...joined, role: led ? 'member' : 'lead'},
@@ -57,7 +57,7 @@ export async function endDepartedMemberships(
   for (const member of team) {
     const toDay = lastDayOf(member.officialId, unitId)
     if (toDay === null || day <= toDay) continue
-    const after = {auditor: (await auditorNames(tx.db, [member.officialId])).get(member.officialId) ?? null}
+    const after = {auditor: (await loadAuditorNames(tx.db, [member.officialId])).get(member.officialId) ?? null}
     await engagementMembers.change(tx, member, {toDay, reason}, 'member-removed', {unitId, after, reason})
   }
 }

@@ -7,7 +7,7 @@ import {assertOfficialStays} from '#modules/personnel'
 import {endGrantsOverRecord, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
-import {auditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
+import {loadAuditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
@@ -179,7 +179,7 @@ export const teamMemberWithdrawal = engagementMembers.withdrawal({
 })
 
 const loadMemberNames = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>
-  auditorNames(
+  loadAuditorNames(
     tx.db,
     some.map(({officialId}) => officialId),
   )
@@ -237,7 +237,7 @@ export async function endPeerReview(
  * Removes a peer reviewer who was appointed by mistake.
  * @throws Refusal conflict: the peer has already signed a review
  */
-export const peerWithdrawal = engagementPeers.withdrawal({
+export const peerReviewerWithdrawal = engagementPeers.withdrawal({
   parent: (tx, id) => engagements.lockForUpdate(tx, id, 'lead', null),
   async apply(tx, peer, {reason}: ReasonOnlyInput, {parent}) {
     const {id, unitId} = parent
@@ -258,7 +258,7 @@ export const independenceCheckbox = field.checkbox({label: 'stage.independence.t
  * Returns the actor's team membership if the actor can still affirm independence. Returns null if the actor has already
  * affirmed it, or has a barring or disclosed impairment.
  */
-export async function findUnaffirmedMembership(
+export async function findPendingIndependenceAffirmation(
   db: Reader,
   engagement: EngagementTable,
   {officialId}: Actor,
@@ -275,7 +275,7 @@ export async function findUnaffirmedMembership(
 export async function affirmIndependence(tx: Tx, id: string): Promise<void> {
   assertNotApiToken(tx)
   const engagement = await lockOpenEngagement(tx, id, 'work', null)
-  const member = await findUnaffirmedMembership(tx.db, engagement, tx.actor, tx.today)
+  const member = await findPendingIndependenceAffirmation(tx.db, engagement, tx.actor, tx.today)
   if (!member) throw conflict('stage.independence.notOpen')
   const event = {unitId: engagement.unitId, after: {auditor: tx.actor.name}}
   await engagementMembers.change(tx, member, {affirmedOn: tx.today}, 'independence-affirmed', event)

@@ -24,10 +24,10 @@ export const disclosureFields = {
 }
 export type ImpairmentDisclosureInput = VersionedInput<typeof disclosureFields>
 
-export const kinFields = {
+export const auditorRelativeFields = {
   relation: field.select(relations, 'team.relation'),
   name: field.text(160, {label: 'team.field.kinName'}),
   agencyId: field.reference({label: 'team.field.agency'}),
   post: field.text(160, {optional: true}),
 }
-export type NewKin = Input<typeof kinFields>
+export type NewAuditorRelative = Input<typeof auditorRelativeFields>

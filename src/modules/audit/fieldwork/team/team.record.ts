@@ -1,7 +1,7 @@
 // Registers impairments and auditors' relatives as record types, so that users who may see them can read their history.
 import {type Ability, canSome, type Reader, type RecordKind, visible} from '#core'
 import {fullName} from '#thai'
-import {kinNames, visibleKinIds} from './auditor-kin.store.ts'
+import {loadAuditorNamesByRelativeId, selectVisibleRelativeIds} from './auditor-kin.store.ts'
 
 const visibleImpairmentIds = (db: Reader, ability: Ability) =>
   db
@@ -33,7 +33,7 @@ export const teamRecords: Record<string, RecordKind> = {
   },
   AuditorKin: {
     label: 'team.record.kin',
-    readable: (db, ability) => (canSome(ability, 'read', 'AuditorKin') ? visibleKinIds(db, ability) : null),
-    names: kinNames,
+    readable: (db, ability) => (canSome(ability, 'read', 'AuditorKin') ? selectVisibleRelativeIds(db, ability) : null),
+    names: loadAuditorNamesByRelativeId,
   },
 }

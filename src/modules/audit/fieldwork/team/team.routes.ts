@@ -1,7 +1,12 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
+  originalFields,
+  showIssuedDocument,
+} from '#services/documents'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -16,9 +21,9 @@ import {
   withdrawalForm,
 } from '#web'
 import {validateDateRangeOrder} from '../../planning/auditor/auditor.fields.ts'
-import {auditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
-import {requireAuditors, unlinkedAccountRefusal} from '../../set-up.ts'
-import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
+import {loadAuditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
+import {buildAccountWithoutOfficialError, createHasAuditorsCheck} from '../../set-up.ts'
+import {createEngagementLoader, engagementCrumbs} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
@@ -37,7 +42,7 @@ const teamRoute = `${engagementsPath}/:id/team`
 
 export function teamRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
-  const load = loadEngagement(deps, 'lead')
+  const load = createEngagementLoader(deps, 'lead')
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'team',
     load,
@@ -47,7 +52,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('member', {
     path: `${teamRoute}/members/new`,
     postTo: `${teamRoute}/members`,
-    requireOpen: requireAuditors(deps),
+    requireOpen: createHasAuditorsCheck(deps),
     fields: teamMemberFields,
     widgets: async (row, t, ctx) => ({officialId: {options: await auditorOptions(ctx, deps, row, t)}}),
     values: () => ({role: 'member', fromDay: clock.today()}),
@@ -95,7 +100,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, act.teamMemberCorrection),
     fields: {
       fromDay: field.date(),
-      toDay: field.omissible(field.date({label: 'team.field.lastDay'})),
+      toDay: field.asRemovableField(field.date({label: 'team.field.lastDay'})),
       reason: correctionReason,
     },
     // A correction cannot add or remove an end date. Leaving and rejoining have their own forms, which check for
@@ -107,7 +112,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   })
   form('affirmation', {
     postTo: `${teamRoute}/affirmation`,
-    load: loadEngagement(deps, 'work'),
+    load: createEngagementLoader(deps, 'work'),
     run: (tx, {id}) => act.affirmIndependence(tx, id),
     flash: 'stage.independence.said',
   })
@@ -140,7 +145,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('impairmentWithdrawal', {
     path: `${teamRoute}/impairments/:impairment/mistake`,
     async load(ctx: Ctx) {
-      const engagement = await loadEngagement(deps, 'work')(ctx)
+      const engagement = await createEngagementLoader(deps, 'work')(ctx)
       const entry = await impairmentById(db, engagement.id, String(ctx.params.impairment))
       if (!entry || entry.officialId !== ctx.state.caller.actor.officialId) throw notFound()
       return {...engagement, entry}
@@ -171,11 +176,11 @@ export function teamRoutes(router: Routes, deps: Deps): void {
       lead: `${t('team.form.disclosure.lead')} ${t(message.key, message.values)}`,
       callout:
         row?.safeguard && !disclosed
-          ? draftCallout(t, disclosureMemo.name, row.id, disclosurePrintPath(id, row.id))
+          ? buildDraftLinksNotice(t, disclosureMemo.name, row.id, disclosurePrintPath(id, row.id))
           : null,
     }),
     questions: ({impairment: {row}}, {disclosureLetter, disclosedOn}) =>
-      duplicateNumberQuestions(db, disclosureLetter, disclosedOn, {
+      listDuplicateRegistryNumberQuestions(db, disclosureLetter, disclosedOn, {
         kind: disclosureMemo.name,
         subjectId: row?.id ?? '',
       }),
@@ -206,7 +211,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('peerMistake', {
     path: `${teamRoute}/peers/:peer/mistake`,
     load: loadPeer,
-    ...withdrawalForm(deps, act.peerWithdrawal),
+    ...withdrawalForm(deps, act.peerReviewerWithdrawal),
     lead: ({entry}) => ({name: entry.name}),
   })
 }
@@ -214,7 +219,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
 async function namedMembers(db: Reader, engagementId: string) {
   const rows = await listTeamMemberships(db, engagementId)
   const ids = rows.map(({officialId}) => officialId)
-  const names = ids.length > 0 ? await auditorNames(db, ids) : null
+  const names = ids.length > 0 ? await loadAuditorNames(db, ids) : null
   return rows.map((row) => ({...row, name: names?.get(row.officialId) ?? ''}))
 }
 
@@ -223,7 +228,7 @@ async function loadForOwnImpairment(ctx: Ctx, deps: Deps, action: Action<'Impair
   const {ability, actor} = ctx.state.caller
   const engagement = await loadRequestedEngagement(ctx, deps)
   if (actor.officialId === null && can(ability, 'work', 'Engagement', engagement))
-    throw unlinkedAccountRefusal('followUp.problem.unknownOfficial')
+    throw buildAccountWithoutOfficialError('followUp.problem.unknownOfficial')
   if (!can(ability, action, 'Impairment', {officialId: actor.officialId, unitId: engagement.unitId})) throw forbidden()
   return engagement
 }
@@ -267,7 +272,8 @@ async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
     engagement,
     data.auditors.filter(({id}) => leads || id === ownId),
   )
-  const mayAffirm = (await act.findUnaffirmedMembership(deps.db, engagement, reader.actor, reader.today)) !== null
+  const mayAffirm =
+    (await act.findPendingIndependenceAffirmation(deps.db, engagement, reader.actor, reader.today)) !== null
   show(ctx, deps, 'audit/engagement/team', teamPage({...data, mayAffirm}, conflictedIds, ownId, reader))
 }
 

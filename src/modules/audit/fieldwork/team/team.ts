@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {isTeamMember} from './team.store.ts'
-import {requireUnimpaired} from './unimpaired.ts'
+import {assertAuditorIndependent} from './unimpaired.ts'
 
 /**
  * @throws Refusal forbidden, with the reason: the actor is neither a current, unimpaired team member nor the chief
@@ -15,7 +15,7 @@ export async function requireTeamMember(tx: Tx, engagement: EngagementTable): Pr
   if (can(tx.ability, 'lead', 'Engagement', engagement)) return
   if (!(await isTeamMember(tx.db, engagement.id, tx.actor.officialId, tx.today)))
     throw forbidden('team.problem.notMember')
-  await requireUnimpaired(tx, engagement)
+  await assertAuditorIndependent(tx, engagement)
 }
 
 export const teamPath = (id: string): string => `${engagementPath(id)}/team`

@@ -9,7 +9,7 @@ import {listImpairments} from './impairment.store.ts'
  * may not sign as preparer or reviewer.
  * @throws Refusal forbidden
  */
-export async function requireUnimpaired(tx: Tx, engagement: EngagementTable): Promise<void> {
+export async function assertAuditorIndependent(tx: Tx, engagement: EngagementTable): Promise<void> {
   if (await isBarredByImpairment(tx.db, engagement, tx.actor.officialId, tx.today))
     throw forbidden('team.problem.impaired')
 }

@@ -2,14 +2,14 @@
 
 import {translator} from '#core'
 import {type DocumentBlock, documentCell, headingBlock, linesToBlocks, numericCell} from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import {findingDebtBlocks, tortBlocks} from '../finding/finding.paper.ts'
+import {buildTortTotalsSection, findingDebtBlocks} from '../finding/finding.paper.ts'
 import {describeBalances} from '../finding/opening-balance.ts'
 import {
   type AnnualAuditFigures,
-  annualReportMatter,
+  annualReportApprovalKey,
   countReportsDue,
   formatAuditOutcomes,
   type LabelledCount,
@@ -37,8 +37,8 @@ const defaultWording = `
   จึงเรียนมาเพื่อโปรดทราบ`
 
 export const annualReportBody = (row: AnnualAuditReportTable, figures: AnnualAuditFigures) =>
-  shippedBody({
-    kind: annualReportMatter,
+  buildBodyFromStandardWording({
+    kind: annualReportApprovalKey,
     unitId: row.unitId,
     shipped: defaultWording,
     required: {
@@ -70,7 +70,7 @@ const resultBlocks = (figures: AnnualAuditFigures): DocumentBlock[] => [
   headingBlock('จำนวนเงินตามข้อตรวจพบที่แจ้งในปี (บาท)'),
   {kind: 'facts', rows: moneyRows(figures)},
   ...findingDebtBlocks(figures.unreturned ?? []),
-  ...tortBlocks(figures.tort),
+  ...buildTortTotalsSection(figures.tort),
   ...(figures.unitStatus ?? []).flatMap(({title, text}) => [headingBlock(title), ...linesToBlocks(text)]),
   headingBlock('การพัฒนาผู้ตรวจสอบภายใน'),
   {

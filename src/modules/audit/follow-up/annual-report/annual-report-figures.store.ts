@@ -4,7 +4,7 @@ import {loadRuleDeadlines} from '#modules/compliance'
 import {listUnitStaffOnDate} from '#modules/personnel'
 import {readUnitStatus} from '#services/handover'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
-import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
+import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import {hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {engagementLineageId, isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
@@ -15,7 +15,7 @@ import {listFindingDebts} from '../finding/balance.ts'
 import {readFindingsOn, readPeriodBalances} from '../finding/opening-balance.store.ts'
 import {loadSeverityLevels} from '../finding/severity.ts'
 import {loadTortTotals} from '../tort/tort-totals.store.ts'
-import {findLastAnnualClosing} from './annual-report.store.ts'
+import {findPreviousYearEndBalance} from './annual-report.store.ts'
 import {
   type AnnualAuditFigures,
   type AnnualReportPeriod,
@@ -117,7 +117,7 @@ async function loadEngagementsAsOf(
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagement')
-    .select(agencyColumnsOn(asOf))
+    .select(selectAgencyColumnsAsOf(asOf))
     .where('engagement.unitId', '=', unitId)
     .where((eb) =>
       eb.or([
@@ -134,7 +134,7 @@ async function loadEngagementsAsOf(
     .execute()
   const {dueOn} = await loadRuleDeadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
   const then = (day: Day | null) => (day !== null && day <= asOf ? day : null)
-  return rows.map(withAgency).map((row) => {
+  return rows.map(withAgencyName).map((row) => {
     const reportedOn = then(row.reportSubmittedOn)
     const facts = {fieldworkEndedOn: row.fieldworkEndedOn, reportSubmittedOn: reportedOn}
     const due = isConsulting(row) ? null : dueOn('report', facts)
@@ -190,7 +190,7 @@ async function findingFigures(db: Reader, span: AnnualReportPeriod) {
     issued: issued.length,
     implemented: issued.filter(({verifiedOn, closureVerified}) => verifiedOn || closureVerified).length,
     open: open.length,
-    balances: await readPeriodBalances(db, span, await findLastAnnualClosing(db, span.unitId, from)),
+    balances: await readPeriodBalances(db, span, await findPreviousYearEndBalance(db, span.unitId, from)),
     openOfOthers: open.filter(({source}) => source !== 'own').length,
     openVerified: open.filter(({verifiedOn}) => verifiedOn).length,
     unreturned: listFindingDebts(all),

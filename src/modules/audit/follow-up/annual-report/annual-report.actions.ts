@@ -12,7 +12,7 @@ import {applyOfficeWording} from '../../memorandum.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {AnnualReportText} from './annual-report.fields.ts'
 import {annualReports} from './annual-report.store.ts'
-import {annualReportMatter, isAnnualReportFromPaper, missingAnnualReportParts} from './annual-report.ts'
+import {annualReportApprovalKey, isAnnualReportFromPaper, missingAnnualReportParts} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
 import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
@@ -59,7 +59,7 @@ export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input:
     figures: JSON.stringify(figures),
     document: JSON.stringify(await applyOfficeWording(tx.db, annualReportBody(row, figures), id)),
   })
-  const decisionId = await submitForApproval(tx, deps, {matter: annualReportMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: annualReportApprovalKey, subjectId: id, ...input})
   annualReports.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }

@@ -1,12 +1,12 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
 import {fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
-import type {ApprovalRef} from '../../paper-refs.ts'
+import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {describeDebtStatus, formatTortTotals} from '../finding/balance.ts'
 import {describeBalances} from '../finding/opening-balance.ts'
@@ -67,7 +67,7 @@ export const annualReportList = (deps: Deps) =>
 
 export type AnnualReportPageData = {
   row: AnnualAuditReportTable
-  papers: ApprovalRef[]
+  papers: ApprovalRequestSummary[]
   panels: Panel[]
   history: RecordTimeline
 }
@@ -88,12 +88,12 @@ const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 /**
  * Builds the annual report's page without figures and text. For a report recorded from paper, this is the whole page.
  */
-export const annualReportFrame = ({row, papers, panels, history}: AnnualReportPageData, t: Translate) => ({
+export const buildAnnualReportPageShell = ({row, papers, panels, history}: AnnualReportPageData, t: Translate) => ({
   ...pageHead(formatAnnualReportName(row, t), ...annualReportCrumbs(t)),
   badge: statusBadge(row, t),
   papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
   panels,
-  ...historyModel(history),
+  ...toHistoryViewModel(history),
 })
 
 /** Builds the page of one annual report (`/audit/annual-reports/:id`). */
@@ -109,7 +109,7 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
     fact(t(`finding.field.${part}`), `${formatBaht(sum)} ${t('form.moneyUnit')}`),
   )
   return {
-    ...annualReportFrame(read, t),
+    ...buildAnnualReportPageShell(read, t),
     lead: figures.gap ? `${lead} ${t('engagement.gap')}` : lead,
     missing: missing.join(', ') || null,
     facts: [

@@ -6,16 +6,16 @@ import {readDocumentBody} from '#services/documents'
 import type {Day} from '#thai'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {defineAuditMemorandum} from '../../memorandum.ts'
-import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
+import {loadAuditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {applyAnnualReportOutcome, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
 import {annualReportById, annualReports} from './annual-report.store.ts'
-import {annualReportMatter, annualReportPath, isAnnualReportFromPaper, readAnnualFigures} from './annual-report.ts'
+import {annualReportApprovalKey, annualReportPath, isAnnualReportFromPaper, readAnnualFigures} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
 import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
 export const annualReportSheet = defineAuditMemorandum({
-  matter: annualReportMatter,
+  matter: annualReportApprovalKey,
   subject: 'AnnualAuditReport',
   back: annualReportPath,
   async draw(db, id, today, deps) {
@@ -67,7 +67,7 @@ export const annualReportApproval: ApprovalKind = {
 async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest | null> {
   const row = await annualReportById(db, id)
   if (!row?.document) return null
-  const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
+  const unitName = (await loadAuditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
   const title = formatTitle(row)
   const document = readDocumentBody(row.document)
   return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}

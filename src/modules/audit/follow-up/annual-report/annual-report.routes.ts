@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showIssuedDocument} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -21,17 +21,17 @@ import {
 import {recordAnnualReportFromPaper} from '../../from-paper/annual-report.actions.ts'
 import {notedOnPaperFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {auditProposalForm, listApprovalRefs} from '../../paper-refs.ts'
+import {buildAuditApprovalRequestForm, listApprovalRequestSummaries} from '../../paper-refs.ts'
 import {plannableYearSchema} from '../../planning/universe/auditable.ts'
-import {loadRecordWarningNotes, notesForSigner} from '../../signer-notes.ts'
+import {buildNotesForSigner, loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
 import {annualReportTextFields} from './annual-report.fields.ts'
 import {
   annualReportCrumbs,
-  annualReportFrame,
   annualReportList,
   annualReportPage,
+  buildAnnualReportPageShell,
   formatAnnualReportName,
 } from './annual-report.page.ts'
 import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
@@ -81,7 +81,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'AnnualAuditReport', id) : []
     const missing = state === 'draft' ? missingAnnualReportParts(row) : []
     since.push(
-      ...(await notesForSigner(ctx, (t) =>
+      ...(await buildNotesForSigner(ctx, (t) =>
         missing.map((part) => `${t('finding.missing')}: ${t(`annualReport.part.${part}`)}`),
       )),
     )
@@ -124,7 +124,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${reportRoute}/proposal`,
     load: loadById(deps, annualReports, 'propose'),
-    ...auditProposalForm<AnnualAuditReportTable>(
+    ...buildAuditApprovalRequestForm<AnnualAuditReportTable>(
       annualReportApproval,
       annualReportSheet.name,
       formatAnnualReportName,
@@ -146,7 +146,7 @@ function fromPaperForm(router: Routes, deps: Deps): void {
       const years = [now - 1, now - 2, now - 3].filter((year) => !taken.some((row) => row.fiscalYear === year))
       return {
         year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))},
-        ...(await offerSigners(deps, 'annual-report-noted')({unitId}, t, ctx)),
+        ...(await createSignerSuggestions(deps, 'annual-report-noted')({unitId}, t, ctx)),
       }
     },
     run: (tx, unitId, input) => recordAnnualReportFromPaper(tx, deps, unitId, input),
@@ -161,12 +161,12 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, unitId, fiscalYear} = row
   const data = {
     row,
-    papers: await listApprovalRefs(deps.db, 'AnnualAuditReport', id),
+    papers: await listApprovalRequestSummaries(deps.db, 'AnnualAuditReport', id),
     panels: await loadRecordPanels(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
     history: await loadTimeline(deps, caller, 'AnnualAuditReport', id, lang),
   }
   if (isAnnualReportFromPaper(row))
-    return show(ctx, deps, 'audit/annual-report/on-paper', annualReportFrame(data, translatorFor(ctx)))
+    return show(ctx, deps, 'audit/annual-report/on-paper', buildAnnualReportPageShell(data, translatorFor(ctx)))
   const figures = row.figures
     ? readAnnualFigures(row.figures)
     : await calculateAnnualAuditFigures(deps, deps.db, unitId, fiscalYear, deps.clock.today())

@@ -1,7 +1,7 @@
 import {type Ability, entity, type Reader, rowById} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import type {SentBalance} from '../finding/opening-balance.ts'
+import type {PreviouslyReportedBalance} from '../finding/opening-balance.ts'
 import {annualReportPath, readAnnualFigures} from './annual-report.ts'
 
 export const annualReports = entity('annualAuditReport', {
@@ -32,7 +32,11 @@ export const annualReportOfYear = (db: Reader, unitId: string, year: number) =>
  * Finds the year-end balance of open findings in the latest annual report submitted to the governor. Only fiscal years
  * before the one containing `from` are considered.
  */
-export async function findLastAnnualClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
+export async function findPreviousYearEndBalance(
+  db: Reader,
+  unitId: string,
+  from: Day,
+): Promise<PreviouslyReportedBalance | undefined> {
   const report = await db
     .selectFrom('annualAuditReport')
     .select('figures')

@@ -10,7 +10,7 @@ import type {FindingDebt, TortTotals} from '../finding/balance.ts'
 import type {PeriodBalances} from '../finding/opening-balance.ts'
 import {annualFiguresSchema} from './annual-figures.schema.ts'
 
-export const annualReportMatter = 'annual-audit-report'
+export const annualReportApprovalKey = 'annual-audit-report'
 
 export const annualReportsPath = '/audit/annual-reports'
 export const annualReportPath = (id: string): string => `${annualReportsPath}/${id}`

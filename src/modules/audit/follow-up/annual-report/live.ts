@@ -1,7 +1,7 @@
 // A live page that summarises a year of internal audit. It shows only counts, and names no agency.
 import type {LivePage} from '#services/live-pages'
 import {formatNumber} from '#thai'
-import {auditUnits} from '../../planning/auditor/auditor.store.ts'
+import {listOpenAuditUnits} from '../../planning/auditor/auditor.store.ts'
 import {annualReportOfYear} from './annual-report.store.ts'
 import {isAnnualReportFromPaper} from './annual-report.ts'
 import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
@@ -12,7 +12,7 @@ const tables = {
 } as const
 
 export const auditResultsLivePage: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
-  const unit = (await auditUnits(db)).find((each) => each.provinceId === provinceId)
+  const unit = (await listOpenAuditUnits(db)).find((each) => each.provinceId === provinceId)
   const report = unit && (await annualReportOfYear(db, unit.id, fiscalYear))
   // Show nothing if that year's annual report was written on paper and only its scan was entered. Mukda then has
   // records for at most part of the year, so its counts would be wrong.

@@ -1,6 +1,6 @@
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
-import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
 import {annualReportOfYear} from './annual-report.store.ts'
 import {annualReportPath, annualReportsPath, missingAnnualReportParts} from './annual-report.ts'
@@ -11,7 +11,10 @@ const subject = 'AnnualAuditReport'
  * Finds the form that fixes a compliance problem with a fiscal year's annual report. This is the report's next workflow
  * form or, if the governor has already acknowledged the report, the form that corrects the date of acknowledgement.
  */
-export async function annualReportForm(fiscalYear: number, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFormToFixAnnualReportBreach(
+  fiscalYear: number,
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, caller, unitId} = context
   const report = await annualReportOfYear(deps.db, unitId ?? '', fiscalYear)
   if (!report) return `${annualReportsPath}/new?year=${fiscalYear}`
@@ -22,5 +25,5 @@ export async function annualReportForm(fiscalYear: number, context: ResolvingFor
     return missingAnnualReportParts(report).length > 0 ? `${path}/edit` : {href: `${path}/proposal`, ...forHead}
   if (notedOn === null) return findSignatureForm(subject, id, context)
   const correction = await findPaperEntryFormPath(deps.db, {subject, id}, 'annual-report-noted')
-  return correction ? {href: correction, ...forHead} : findSignatureCorrection(subject, id, context)
+  return correction ? {href: correction, ...forHead} : findFormToCorrectSignature(subject, id, context)
 }

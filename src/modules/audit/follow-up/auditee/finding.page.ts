@@ -8,7 +8,7 @@ import {formatFindingAmounts} from '../finding/balance.ts'
 import {buildFindingEditionView} from '../finding/edition/edition.page.ts'
 import {displayedFindingParts} from '../finding/finding.ts'
 import type {FollowUpFindingRow} from '../finding/follow-up/follow-up.store.ts'
-import {isCorrectiveActionUnderWay, isFindingInFollowUp, isOrderStep} from '../finding/follow-up/follow-up.ts'
+import {isCorrectiveActionUnderWay, isFindingInFollowUp, isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import {formatAgencyMergerNote, hasDeadline} from './notice.page.ts'
 import {
@@ -100,7 +100,9 @@ const agencyStepKinds = new Set<FollowUpKind>(['progress', 'done-confirmed', 'do
 function buildStepRow(row: FollowUpTable, files: ReadonlyMap<string, FileView[]>, {t}: PageReader) {
   return {
     what: t(`followUp.kind.${row.kind}`),
-    who: agencyStepKinds.has(row.kind) ? row.recordedByName : t(isOrderStep(row) ? 'report.one' : 'auditee.auditUnit'),
+    who: agencyStepKinds.has(row.kind)
+      ? row.recordedByName
+      : t(isGovernorOrderEntry(row) ? 'report.one' : 'auditee.auditUnit'),
     onDay: row.onDay,
     words: kindsWithText.has(row.kind) ? row.words : null,
     percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),

@@ -1,7 +1,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, orNotFound, pluckIds} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
-import {attachedFlash, listFileViewsByRecord} from '#services/files'
+import {buildUploadSuccessMessage, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {type Ctx, field, formGroup, getPageReader, idParam, type Routes, show} from '#web'
 import {findingVersionNumber, responseFilesSubject} from '../finding/answer/answer.ts'
@@ -19,10 +19,10 @@ import {agencyFindingPath, needsAgencyResponse, noticesPath} from './notice.ts'
 import {
   confirmCompletion,
   confirmResponse,
+  rejectReportedCompletion,
   removeResponseFile,
   reportFindingProgress,
   requestFindingExtension,
-  returnCompletion,
   returnResponse,
   saveFindingResponse,
 } from './response.actions.ts'
@@ -101,7 +101,10 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
         {...clearUnusedResponseDefaults(input, finding), version},
         files,
       )
-      return attachedFlash(input.confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered', attached)
+      return buildUploadSuccessMessage(
+        input.confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered',
+        attached,
+      )
     },
     flash: (message) => message,
   })
@@ -142,7 +145,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     fields: {words: field.textarea(2000, {label: 'auditee.completionReturnForm.words'})},
     version: (finding) => finding.version,
     lead,
-    run: (tx, {id}, input, {version}) => returnCompletion(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => rejectReportedCompletion(tx, id, {...input, version}),
     flash: 'auditee.said.returned',
   })
   form('progress', {
@@ -157,7 +160,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     page: (finding, t) => ({callout: findingCallout(finding, finding.recommendation, t)}),
     lead,
     run: (tx, {id}, {files, ...input}) => reportFindingProgress(tx, id, input, files),
-    flash: (attached) => attachedFlash('auditee.said.progress', attached),
+    flash: (attached) => buildUploadSuccessMessage('auditee.said.progress', attached),
   })
   form('extension', {
     path: `${findingRoute}/extension`,

@@ -11,9 +11,9 @@ import {
   agencyFindingTones,
   agencyProgressPercent,
   agencyRequestPath,
+  getAuditStatusForAgency,
   needsAgencyResponse,
   noticePath,
-  noticeState,
   noticesPath,
   noticeTones,
   responsesPath,
@@ -24,7 +24,7 @@ export const noticePageSize = 50
 export const maxPendingAgencyItems = 100
 
 const statusBadge = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageReader) => {
-  const state = noticeState(row)
+  const state = getAuditStatusForAgency(row)
   return {tone: noticeTones[state], label: t(`auditee.state.${state}`)}
 }
 
@@ -80,13 +80,13 @@ type ListRead = {
 /**
  * Builds the agency's start page: the audits it was notified of, its pending document requests and its open findings.
  */
-export function noticesPage({notices, requests, findings, owing, onFirst}: ListRead, reader: PageReader) {
+export function agencyAuditsPage({notices, requests, findings, owing, onFirst}: ListRead, reader: PageReader) {
   const {t} = reader
   const shown = notices.slice(0, noticePageSize)
   const last = shown.at(-1)
   const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
   const unanswered = findings.find((row) => row.engagementId !== null && needsAgencyResponse(row))?.engagementId
-  const announced = shown.filter((row) => noticeState(row) === 'notified').map(({title}) => title)
+  const announced = shown.filter((row) => getAuditStatusForAgency(row) === 'notified').map(({title}) => title)
   const upcoming =
     announced.length > 0 ? t('auditee.upcoming', {titles: announced.join(', ')}) : t('auditee.noneUpcoming')
   return {

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, orNotFound} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
-import {attachedFlash, listFileViews} from '#services/files'
+import {buildUploadSuccessMessage, listFileViews} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -29,7 +29,13 @@ import {
 } from '../../fieldwork/request/document-request.store.ts'
 import {documentRequestSubject} from '../../fieldwork/request/document-request.ts'
 import {agencyFindingRoutes} from './finding.routes.ts'
-import {formatAgencyMergerNote, maxPendingAgencyItems, noticePage, noticePageSize, noticesPage} from './notice.page.ts'
+import {
+  agencyAuditsPage,
+  formatAgencyMergerNote,
+  maxPendingAgencyItems,
+  noticePage,
+  noticePageSize,
+} from './notice.page.ts'
 import {
   listAgencyEngagementFindings,
   listAgencyOpenFindings,
@@ -55,7 +61,7 @@ function agencyRequestRoutes(router: Routes, deps: Deps): void {
     model: (row, shown, ctx) => requestPage(ctx, deps, row, shown),
     run: (tx, {id}, {note, files}) => deliverRequestedDocuments(tx, id, {note}, files),
     redirect: (_, {id}) => agencyRequestPath(id),
-    flash: (attached) => attachedFlash('auditee.said.delivered', attached),
+    flash: (attached) => buildUploadSuccessMessage('auditee.said.delivered', attached),
   })
 }
 
@@ -126,7 +132,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     owing: await listClosedFindingsWithDebt(db, reader.ability),
     onFirst: from === null,
   }
-  return noticesPage(read, reader)
+  return agencyAuditsPage(read, reader)
 }
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {

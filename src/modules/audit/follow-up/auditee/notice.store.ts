@@ -2,9 +2,9 @@ import {type RawBuilder, sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, type Translate, visible} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import {agencyHeadRoles} from '../../fieldwork/engagement/abilities.ts'
-import {ordersWithFindings} from '../../fieldwork/report/order.ts'
+import {addFindingStatusToOrders} from '../../fieldwork/report/order.ts'
 import {listEngagementReports, listReportOrders} from '../../fieldwork/report/report.store.ts'
 import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
 import {calculateFindingBalance} from '../finding/balance.ts'
@@ -55,12 +55,12 @@ export async function listAuditNotices(
     .orderBy('engagement.id', 'desc')
     .limit(sql.lit(limit))
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 export async function visibleNotice(db: Reader, ability: Ability, id: string): Promise<NoticeRow | undefined> {
   const row = await notices(db, ability).where('engagement.id', '=', id).executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 /**
@@ -121,7 +121,7 @@ const openFindings = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition
 
 /** Lists the findings that the user's agency still has to respond to or correct, earliest due date first. */
 export const listAgencyOpenFindings = async (db: Reader, ability: Ability, limit: number) =>
-  (await openFindings(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), limit})).map(withAgency)
+  (await openFindings(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), limit})).map(withAgencyName)
 
 /** All issued findings of an engagement. */
 export async function listAgencyEngagementFindings(
@@ -134,7 +134,7 @@ export async function listAgencyEngagementFindings(
     .orderBy('finding.number')
     .orderBy('finding.id')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 /** Lists the agency's closed findings that still have money outstanding. */
@@ -146,7 +146,7 @@ export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
     .orderBy('finding.id')
     .execute()
   return rows
-    .map((row) => ({...withAgency(row), owed: calculateFindingBalance(row).outstanding}))
+    .map((row) => ({...withAgencyName(row), owed: calculateFindingBalance(row).outstanding}))
     .filter(({owed}) => owed)
 }
 
@@ -159,7 +159,12 @@ export async function listOrdersToAgency(db: Reader, notice: Pick<NoticeRow, 'id
   if (!report) return []
   const {governorWords} = report
   return (
-    await ordersWithFindings(db, await listReportOrders(db, report.id), await listEngagementFindings(db, notice.id), t)
+    await addFindingStatusToOrders(
+      db,
+      await listReportOrders(db, report.id),
+      await listEngagementFindings(db, notice.id),
+      t,
+    )
   )
     .filter(({agencyId}) => agencyId === notice.agencyId)
     .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))

@@ -10,7 +10,14 @@ export const responsesPath = (engagementId: string): string => `${noticePath(eng
 export const agencyRequestPath = (id: string): string => `${noticesPath}/requests/${id}`
 export const agencyFindingPath = (id: string): string => `${noticesPath}/findings/${id}`
 
-export type NoticeState = 'notified' | 'audited' | 'response' | 'reported' | 'follow-up' | 'ended' | 'cancelled'
+export type AuditStatusForAgency =
+  | 'notified'
+  | 'audited'
+  | 'response'
+  | 'reported'
+  | 'follow-up'
+  | 'ended'
+  | 'cancelled'
 
 const states = {
   planned: 'notified',
@@ -23,17 +30,17 @@ const states = {
   'follow-up': 'follow-up',
   closed: 'ended',
   cancelled: 'cancelled',
-} as const satisfies Record<EngagementTable['state'], NoticeState>
+} as const satisfies Record<EngagementTable['state'], AuditStatusForAgency>
 
 /**
  * Returns the audit's status as shown to the agency, labelled by `auditee.state.<state>`. A report that awaits the
  * governor's decision is not revealed.
  */
-export const noticeState = ({
+export const getAuditStatusForAgency = ({
   state,
   kind,
   reportDecidedOn,
-}: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'>): NoticeState =>
+}: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'>): AuditStatusForAgency =>
   state === 'final-report' && kind !== 'consulting' && reportDecidedOn === null ? 'response' : states[state]
 
 export const noticeTones = {
@@ -44,7 +51,7 @@ export const noticeTones = {
   'follow-up': 'attention',
   ended: 'good',
   cancelled: 'neutral',
-} as const satisfies Record<NoticeState, string>
+} as const satisfies Record<AuditStatusForAgency, string>
 
 /** What the agency must do next about a finding. The labels have the message keys `auditee.finding.state.<state>`. */
 export type AgencyFindingState =

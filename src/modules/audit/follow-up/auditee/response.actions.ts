@@ -164,7 +164,7 @@ export async function confirmCompletion(tx: Tx, id: string, {version}: {version:
 }
 
 /** Returns a reported completion to the agency's contact, with a reason that only the agency can read. */
-export async function returnCompletion(
+export async function rejectReportedCompletion(
   tx: Tx,
   id: string,
   {words: text, version}: {words: string; version: number},

@@ -2,7 +2,7 @@ import {z} from 'zod'
 import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type VersionedInput} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
 export const filesField = (label: string) =>
   field.files({label, help: 'auditee.delivery.filesHelp', accept: buildAcceptAttribute()})
@@ -53,9 +53,9 @@ export function validateFindingResponse({
   if (stance === undefined) return []
   const acts = stance !== 'disagree'
   return [
-    ...(stance !== 'agree' && reasons === null ? [problemAt('reasons', 'auditee.problem.reasonsNeeded')] : []),
-    ...(acts && action === null ? [problemAt('action', 'auditee.problem.actionNeeded')] : []),
-    ...(acts && owner === null ? [problemAt('owner', 'auditee.problem.ownerNeeded')] : []),
-    ...(acts && actionDueOn === null ? [problemAt('actionDueOn', 'auditee.problem.dayNeeded')] : []),
+    ...(stance !== 'agree' && reasons === null ? [buildFieldError('reasons', 'auditee.problem.reasonsNeeded')] : []),
+    ...(acts && action === null ? [buildFieldError('action', 'auditee.problem.actionNeeded')] : []),
+    ...(acts && owner === null ? [buildFieldError('owner', 'auditee.problem.ownerNeeded')] : []),
+    ...(acts && actionDueOn === null ? [buildFieldError('actionDueOn', 'auditee.problem.dayNeeded')] : []),
   ]
 }

@@ -1,6 +1,6 @@
 // The audited agency's tasks: its pending document requests and open findings, each with its due date.
 import {canSome} from '#core'
-import {countTask, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks, type Task} from '#services/tasks'
 import {countUndeliveredRequests, listUndeliveredRequests} from '../../fieldwork/request/document-request.store.ts'
 import {countAgencyPendingFindings, listAgencyOpenFindings} from './notice.store.ts'
 import {agencyFindingPath, agencyFindingState, agencyRequestPath, noticesPath} from './notice.ts'
@@ -29,13 +29,13 @@ export const agencyTasks: ReadTasks = async ({db, clock}, {ability}) => {
   })
   const list = `${noticesPath}#findings`
   const repeated = (name: string, count: number, href = list) =>
-    countTask(`auditee.tile.${name}`, count, href, {notice: 'none'})
+    buildSummaryTask(`auditee.tile.${name}`, count, href, {notice: 'none'})
   const toConfirm = (name: string, count: number, state: string) => {
     const items = findings
       .filter((row) => row.state === state)
       .map(({id, title}) => ({about: within(title), form: agencyFindingPath(id)}))
     const named = items.length === count && {items}
-    return countTask(`auditee.tile.${name}`, count, list, {notice: 'decide', kind: 'signature', ...named})
+    return buildSummaryTask(`auditee.tile.${name}`, count, list, {notice: 'decide', kind: 'signature', ...named})
   }
   return [
     ...repeated('requests', owed.count, `${noticesPath}#requests`),

@@ -18,7 +18,7 @@ export function calculateFindingBalance({toReturn, returned, recovered}: Finding
   return {returned: back, outstanding: toReturn === null ? null : Math.max(0, toReturn - (back ?? 0))}
 }
 
-export function assertWithinDebt({toReturn}: FindingTable, returned: number | null): void {
+export function assertRepaymentWithinDebt({toReturn}: FindingTable, returned: number | null): void {
   if (toReturn !== null && (returned ?? 0) > toReturn) throw invalidField('returned', 'finding.problem.returnedMore')
 }
 

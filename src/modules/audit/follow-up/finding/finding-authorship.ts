@@ -7,7 +7,7 @@ import {findInspectableFinding} from './finding.store.ts'
  * Builds the subject fields of an audit event, so that a change to one of a finding's documents appears in the
  * finding's history.
  */
-export const findingRecord = ({id, unitId}: {id: string; unitId: string}) => ({
+export const buildFindingEventSubject = ({id, unitId}: {id: string; unitId: string}) => ({
   subject: 'Finding',
   subjectId: id,
   unitId,

@@ -44,5 +44,5 @@ export const crumbsFromBoard = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t
  * without the field comes from a form opened before the letter had a number. It is treated as a first entry, so the
  * user gets a conflict error rather than 'reason required'.
  */
-export const reasonIfNumbered = (letter: string | null, {method, state}: Ctx) =>
+export const hideReasonUnlessCorrecting = (letter: string | null, {method, state}: Ctx) =>
   letter === null || (method === 'POST' && state.body.reason === undefined) ? {reason: null} : {}

@@ -2,10 +2,10 @@
 import type {Reader, Writer} from '#core'
 import type {CrossReferenceTable} from '../../tables.ts'
 
-export type PaperReference = {id: string; reference: string; title: string}
+export type WorkingPaperCitation = {id: string; reference: string; title: string}
 
 /** Lists the engagement's working papers that a finding can cite, ordered by reference. */
-export const papersToCite = (db: Reader, engagementId: string): Promise<PaperReference[]> =>
+export const listCitableWorkingPapers = (db: Reader, engagementId: string): Promise<WorkingPaperCitation[]> =>
   db
     .selectFrom('workingPaper')
     .select(['id', 'reference', 'title'])
@@ -14,7 +14,11 @@ export const papersToCite = (db: Reader, engagementId: string): Promise<PaperRef
     .execute()
 
 /** Lists the working papers cross-referenced with a finding in either direction, ordered by reference. */
-export const papersOfFinding = (db: Reader, engagementId: string, findingId: string): Promise<PaperReference[]> =>
+export const listFindingWorkingPapers = (
+  db: Reader,
+  engagementId: string,
+  findingId: string,
+): Promise<WorkingPaperCitation[]> =>
   db
     .selectFrom('workingPaper')
     .select(['workingPaper.id', 'workingPaper.reference', 'workingPaper.title'])
@@ -59,7 +63,7 @@ export async function listCitedPaperIds(db: Reader, engagementId: string, findin
 }
 
 /** Replaces the list of working papers that a finding cites. */
-export async function citePapers(
+export async function setCitedWorkingPapers(
   db: Writer,
   of: Omit<CrossReferenceTable, 'fromKind' | 'toKind' | 'toId'>,
   papers: readonly string[],

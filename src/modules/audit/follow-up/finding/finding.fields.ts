@@ -2,7 +2,7 @@
 
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type VersionedInput} from '#web'
-import {optionalText, optionalTickedValues, problemAt, requiredText} from '#web/fields'
+import {buildFieldError, optionalText, optionalTickedValues, requiredText} from '#web/fields'
 import {buildFieldsByName, findingMoneyParts, findingTextParts} from './finding.ts'
 
 export const findingTitleField = field.text(240, {label: 'finding.field.title'})
@@ -56,5 +56,5 @@ export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValue
 /** Checks that the repaid amount does not exceed the amount to return. */
 export const validateFindingAmounts = ({toReturn, returned}: Partial<Input<typeof findingFields>>): Problem[] =>
   returned != null && toReturn !== undefined && returned > (toReturn ?? 0)
-    ? [problemAt('returned', 'finding.problem.returnedMore')]
+    ? [buildFieldError('returned', 'finding.problem.returnedMore')]
     : []

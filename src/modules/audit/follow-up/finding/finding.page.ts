@@ -1,5 +1,5 @@
 import {can, type Translate} from '#core'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
 import {type Crumb, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {engagementPath, engagementsPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
@@ -15,7 +15,7 @@ import {
   findingTextParts,
   missingFindingParts,
 } from './finding.ts'
-import type {PaperReference} from './finding-reference.store.ts'
+import type {WorkingPaperCitation} from './finding-reference.store.ts'
 import {followUpView} from './follow-up/follow-up.page.ts'
 import {isFindingInFollowUp} from './follow-up/follow-up.ts'
 import {urgentReportNotice} from './urgent/urgent.page.ts'
@@ -27,7 +27,7 @@ export type FindingPageData = {
   row: FindingRow
   engagement: EngagementTable | undefined
   urgent: UrgentReportStatus | null
-  papers: PaperReference[]
+  papers: WorkingPaperCitation[]
   files: Files
   /**
    * True if this finding has no files of its own, and `files` come from other findings that an outside body reported in
@@ -117,7 +117,7 @@ export function findingPage(read: FindingPageData, reader: PageReader) {
     /** The audit module's own panels, such as the follow-up, which go in the main column. Other panels go beside it. */
     sections,
     panels: read.panels.filter((panel) => !sections.includes(panel)),
-    ...historyModel(read.history),
+    ...toHistoryViewModel(read.history),
   }
 }
 

@@ -7,7 +7,7 @@ import {
   labelledBlocks,
   numericCell,
 } from '#services/approvals'
-import {formatBaht, formatDay, typedBlocks} from '#thai'
+import {formatBaht, formatDay, parseTextIntoBlocks} from '#thai'
 import {
   describeDebtStatus,
   type FindingDebt,
@@ -18,7 +18,7 @@ import {
 } from './balance.ts'
 import type {FindingRow} from './finding.store.ts'
 import {displayedFindingParts, findingTextParts} from './finding.ts'
-import type {PaperReference} from './finding-reference.store.ts'
+import type {WorkingPaperCitation} from './finding-reference.store.ts'
 
 const t = translator('th')
 const fieldLabel = (part: string) => t(`finding.field.${part}`)
@@ -51,7 +51,7 @@ export function findingDebtBlocks(all: readonly FindingDebt[]): DocumentBlock[] 
   return [headingBlock(t('followUp.unreturned.title')), {kind: 'table', head, rows: [...rows, total]}]
 }
 
-export const tortBlocks = (totals: TortTotals | undefined): DocumentBlock[] =>
+export const buildTortTotalsSection = (totals: TortTotals | undefined): DocumentBlock[] =>
   totals?.outstanding ? [headingBlock(t('tort.totals.title')), {kind: 'facts', rows: formatTortTotals(totals, t)}] : []
 
 /**
@@ -73,7 +73,7 @@ export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): Docu
 /** Builds the printout of a single finding, for the audit's paper file. */
 export const findingSheet = (
   row: FindingRow,
-  papers: readonly PaperReference[],
+  papers: readonly WorkingPaperCitation[],
   historyBlocks: DocumentBlock[],
 ): DocumentBody => ({
   opening: `การตรวจสอบ: ${row.engagementTitle}`,
@@ -92,7 +92,7 @@ export const findingSheet = (
         {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},
       ],
     },
-    ...findingTextParts.flatMap((part) => [headingBlock(fieldLabel(part)), ...typedBlocks(row[part] ?? '-')]),
+    ...findingTextParts.flatMap((part) => [headingBlock(fieldLabel(part)), ...parseTextIntoBlocks(row[part] ?? '-')]),
     ...findingAmountBlocks(row),
     ...historyBlocks,
   ],

@@ -12,9 +12,9 @@ import {findingName, findingPage} from './finding.page.ts'
 import {findingSheet} from './finding.paper.ts'
 import {type FindingRow, findInspectableFinding} from './finding.store.ts'
 import {findingPath, findingsPath} from './finding.ts'
-import {papersOfFinding} from './finding-reference.store.ts'
+import {listFindingWorkingPapers} from './finding-reference.store.ts'
 import {externalFindingSheet} from './others/others.paper.ts'
-import {listFindingsOfSameLetter, listSourceReplies} from './others/others.store.ts'
+import {listFindingsOfSameLetter, listRepliesToExternalAuditor} from './others/others.store.ts'
 import {loadUrgentReportDeadline, urgentReportStatus} from './urgent/urgent.ts'
 
 const findingRoute = `${findingsPath}/:id`
@@ -50,7 +50,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
     row,
     engagement: engagementId === null ? undefined : await engagementById(db, engagementId),
     urgent: clock && urgentReportStatus(row, clock, today),
-    papers: engagementId === null ? [] : await papersOfFinding(db, engagementId, id),
+    papers: engagementId === null ? [] : await listFindingWorkingPapers(db, engagementId, id),
     files: [...files, ...[...ofSiblings.values()].flat()],
     filesOfLetter: ofSiblings.size > 0,
     editions: row.issuedOn === null ? [] : await listFindingEditions(db, id),
@@ -66,8 +66,8 @@ async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
   const historyBlocks = await loadFindingHistoryBlocks(deps.db, row, deps.clock.today())
   const document = toDocumentView(
     row.engagementId === null
-      ? externalFindingSheet(row, await listSourceReplies(deps.db, [row.id]), historyBlocks)
-      : findingSheet(row, await papersOfFinding(deps.db, row.engagementId, row.id), historyBlocks),
+      ? externalFindingSheet(row, await listRepliesToExternalAuditor(deps.db, [row.id]), historyBlocks)
+      : findingSheet(row, await listFindingWorkingPapers(deps.db, row.engagementId, row.id), historyBlocks),
   )
   const isDraft = row.engagementId !== null && row.issuedOn === null
   await showDocument(ctx, deps, 'audit/finding/sheet', {

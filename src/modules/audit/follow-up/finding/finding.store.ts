@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, lockRow, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import type {Day} from '#thai'
-import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
+import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {FindingTable} from '../../tables.ts'
 import {responseSummaryColumns} from './answer/answer.store.ts'
 import type {FindingResponseSummary} from './answer/answer.ts'
@@ -37,7 +37,7 @@ const withNames = (db: Reader) =>
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .selectAll('finding')
-    .select(agencyColumnsOn(sql.ref('finding.closedOn')))
+    .select(selectAgencyColumnsAsOf(sql.ref('finding.closedOn')))
     .select(balanceColumns())
     .select('engagement.title as engagementTitle')
 
@@ -51,7 +51,7 @@ export async function findInspectableFinding(
     .where('finding.id', '=', id)
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
     .executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 export async function listInspectableFindings(
@@ -66,13 +66,13 @@ export async function listInspectableFindings(
     .orderBy('finding.number')
     .orderBy('finding.id')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 /** Loads a finding without a permission check, for generating documents. */
 export async function findingById(db: Reader, id: string): Promise<FindingRow | undefined> {
   const row = await withNames(db).where('finding.id', '=', id).executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 /** Lists an engagement's findings that are not withdrawn, without a permission check, for generating documents. */
@@ -83,11 +83,15 @@ export async function listEngagementFindings(db: Reader, engagementId: string): 
     .orderBy('finding.number')
     .orderBy('finding.id')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 /** Serious findings the governor has not been informed of, the oldest first; at most `limit`. */
-export async function urgentFindings(db: Reader, ability: Ability, limit: number): Promise<FindingRow[]> {
+export async function listUnreportedSeriousFindings(
+  db: Reader,
+  ability: Ability,
+  limit: number,
+): Promise<FindingRow[]> {
   const rows = await withNames(db)
     .where('finding.seriousNotedOn', 'is not', null)
     .where('finding.seriousReportedOn', 'is', null)
@@ -97,7 +101,7 @@ export async function urgentFindings(db: Reader, ability: Ability, limit: number
     .orderBy('finding.id')
     .limit(sql.lit(limit))
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 const urgentCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
@@ -166,5 +170,5 @@ export const tortRecoveredSql = (day: Day) => sql<number | null>`(select sum(tor
   and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null and tort_step.on_day <= ${day})`
 
 /** The SQL for the amount that had been repaid before the first follow-up step that records a repayment. */
-export const returnedAtIssue = sql<number | null>`(select was_returned from follow_up
+export const initialRepaidAmountSql = sql<number | null>`(select was_returned from follow_up
   where follow_up.finding_id = finding.id and follow_up.returned is not null order by follow_up.id limit 1)`

@@ -2,10 +2,10 @@
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
-import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
+import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import {calculateFindingBalance} from './balance.ts'
-import {balanceColumns, returnedAtIssue} from './finding.store.ts'
-import type {FindingsBalance, PeriodBalances, SentBalance} from './opening-balance.ts'
+import {balanceColumns, initialRepaidAmountSql} from './finding.store.ts'
+import type {FindingsBalance, PeriodBalances, PreviouslyReportedBalance} from './opening-balance.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from './rule-subject/rule-subject.store.ts'
 
 /**
@@ -23,15 +23,15 @@ export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
     .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
     .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
-    .select([...balanceColumns(asOf), returnedAtIssue.as('atIssue')])
-    .select(agencyColumnsOn(asOf))
+    .select([...balanceColumns(asOf), initialRepaidAmountSql.as('atIssue')])
+    .select(selectAgencyColumnsAsOf(asOf))
     .where('finding.unitId', '=', unitId)
     .where('finding.state', '<>', 'withdrawn')
     .where('finding.issuedOn', '<=', asOf)
     .orderBy('finding.id')
     .execute()
   const histories = await loadFollowUpStepsByFinding(db, pluckIds(found))
-  return found.map(withAgency).map((row) => {
+  return found.map(withAgencyName).map((row) => {
     const steps = histories.get(row.id) ?? []
     // The annual report is kept longer than the engagement's records, so it names the finding by number and quotes none
     // of its text.
@@ -61,7 +61,7 @@ export const readFindingsBalance = async (db: Reader, unitId: string, day: Day):
 export async function readPeriodBalances(
   db: Reader,
   {unitId, from, asOf}: {unitId: string; from: Day; asOf: Day},
-  sent: SentBalance | undefined,
+  sent: PreviouslyReportedBalance | undefined,
 ): Promise<PeriodBalances> {
   const atStart = await readFindingsOn(db, unitId, addDays(from, -1))
   const atEnd = await readFindingsOn(db, unitId, asOf)

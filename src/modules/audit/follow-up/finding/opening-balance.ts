@@ -6,7 +6,7 @@ import {type Day, formatBaht, formatNumber} from '#thai'
 export type FindingsBalance = {count: number; amount: number}
 
 /** The closing balance of a report that was sent. Annual reports of early releases have no amount. */
-export type SentBalance = {until: Day; count: number; amount: number | null}
+export type PreviouslyReportedBalance = {until: Day; count: number; amount: number | null}
 
 export type PeriodBalances = Record<'opening' | 'added' | 'closing', FindingsBalance> & {
   reopened: number
@@ -15,7 +15,7 @@ export type PeriodBalances = Record<'opening' | 'added' | 'closing', FindingsBal
    * The closing balance of the last report sent. `recounted` is the balance for the same date according to the current
    * records.
    */
-  lastReport: (SentBalance & {recounted: FindingsBalance}) | null
+  lastReport: (PreviouslyReportedBalance & {recounted: FindingsBalance}) | null
 }
 
 /**

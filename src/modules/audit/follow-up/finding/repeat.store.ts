@@ -2,7 +2,7 @@
 // destroyed.
 import {type Ability, type Reader, visible} from '#core'
 import type {Problem} from '#lib'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 
 type RepeatFinding = {engagementId: string | null; agencyId: string; repeatOf?: string | null | undefined}
 
@@ -46,5 +46,5 @@ export async function validateRepeatCitation(
   chosen: RepeatFinding['repeatOf'],
 ): Promise<Problem[]> {
   if (!chosen || (await repeatOptions(db, ability, finding)).some(({value}) => value === chosen)) return []
-  return [problemAt('repeatOf', 'finding.problem.repeatOf')]
+  return [buildFieldError('repeatOf', 'finding.problem.repeatOf')]
 }

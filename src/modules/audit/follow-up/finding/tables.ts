@@ -9,7 +9,7 @@ declare module '#core' {
     findingEdition: FindingEditionTable
     findingResponse: FindingResponseTable
     followUp: FollowUpTable
-    sourceReply: SourceReplyTable
+    sourceReply: ExternalAuditorReplyTable
     engagementReport: EngagementReportTable
     reportOrder: ReportOrderTable
     annualAuditReport: AnnualAuditReportTable
@@ -186,7 +186,7 @@ export type FollowUpTable = AuditRecordedColumns & {
 }
 
 /** A reply letter to the body that reported a finding. A reply recorded by mistake has a `withdrawnReason`. */
-export type SourceReplyTable = AuditRecordedColumns & {
+export type ExternalAuditorReplyTable = AuditRecordedColumns & {
   id: string
   findingId: string
   letter: string

@@ -15,7 +15,7 @@ import {
   type Routes,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
 import {crumbsToEngagement, loadRequestedEngagement} from '../../fieldwork/programme/programme-loaders.ts'
 import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
@@ -38,11 +38,11 @@ function validateReferralDates(
 ): Problem[] {
   const notedOn = kind && kind !== 'expert' && arisesOn
   const problems = []
-  if (notedOn && notedOn > today) problems.push(problemAt('arisesOn', 'audit.problem.notYet'))
-  if (settledOn && settledOn > today) problems.push(problemAt('settledOn', 'audit.problem.notYet'))
+  if (notedOn && notedOn > today) problems.push(buildFieldError('arisesOn', 'audit.problem.notYet'))
+  if (settledOn && settledOn > today) problems.push(buildFieldError('settledOn', 'audit.problem.notYet'))
   else if (settledOn && notedOn && settledOn < notedOn)
-    problems.push(problemAt('settledOn', 'auditReferral.beforeNoted'))
-  if (letter && settledOn === null && kind !== 'expert') problems.push(problemAt('settledOn', 'form.required'))
+    problems.push(buildFieldError('settledOn', 'auditReferral.beforeNoted'))
+  if (letter && settledOn === null && kind !== 'expert') problems.push(buildFieldError('settledOn', 'form.required'))
   return problems
 }
 

@@ -39,7 +39,7 @@ export const referralsPath = (engagementId: string): string => `${engagementPath
  * Those rules can check only one referral of each type, so the oldest one still open on `day` is used, or else the
  * latest.
  */
-export function referralFacts(rows: readonly Referral[], day: Day) {
+export function buildGovernorReferralRuleData(rows: readonly Referral[], day: Day) {
   const isOpen = ({settledOn}: Referral) => settledOn === null || settledOn > day
   const noted = (kind: Referral['kind']) => {
     const some = rows.filter((row) => row.kind === kind && row.arisesOn <= day)

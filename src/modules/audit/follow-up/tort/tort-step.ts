@@ -1,7 +1,7 @@
 // The fields of each type of tort step, and their validation.
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {TortStepKind, TortStepTable} from './tables.ts'
 import {calculateTortAmounts, type TortStepSummary} from './tort.ts'
 
@@ -28,7 +28,7 @@ export const tortFieldsByStepKind: Record<TortStepKind, Partial<Record<TortStepF
 /** The active (not withdrawn) steps before and after the step being validated. */
 type SurroundingSteps = {before: readonly TortStepSummary[]; later: readonly TortStepSummary[]; today: Day}
 
-export function surroundingTortSteps(
+export function splitTortStepsAround(
   taken: readonly TortStepSummary[],
   step: TortStepSummary,
   today: Day,
@@ -45,7 +45,7 @@ export const validateTortStep = (kind: TortStepKind, input: TortStepValues, arou
 ]
 
 const problemIf = (holds: unknown, field: string, key: string, values?: Record<string, string | number>): Problem[] =>
-  holds ? [problemAt(field, `tort.problem.${key}`, values)] : []
+  holds ? [buildFieldError(field, `tort.problem.${key}`, values)] : []
 
 /**
  * Validates a step's dates. Steps must be in date order, except that a payment may fall anywhere between the damage
@@ -67,7 +67,7 @@ function validateStepDates(
   const earliest = days(before).at(-1) ?? onDay
   const latest = days(later).at(0) ?? onDay
   return [
-    ...(onDay > today ? [problemAt('onDay', 'audit.problem.notYet')] : []),
+    ...(onDay > today ? [buildFieldError('onDay', 'audit.problem.notYet')] : []),
     ...problemIf(onDay < earliest, 'onDay', 'beforeStep', {day: earliest}),
     ...problemIf(onDay > latest, 'onDay', 'afterStep', {day: latest}),
     ...problemIf(occurredOn && occurredOn > onDay, 'occurredOn', 'occurredLater'),

@@ -1,7 +1,7 @@
 // Page models for tort cases: the list, the page of one case, and the panel on a finding's page.
 import {type Action, can, type Translate, translator} from '#core'
 import type {FileView} from '#services/files'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
 import {fact, listPage, type PageReader, type PanelLoader, pageHead} from '#web'
 import type {Agency} from '../../agencies.ts'
@@ -257,7 +257,7 @@ export function tortPage(read: LoadedTortCase, extras: TortPageExtras, reader: P
     limits: tortLimitNames.map((name) =>
       fact(t(`setting.known.audit.tort.${name}.label`), limitValue(name, limits, t)),
     ),
-    ...historyModel(extras.history),
+    ...toHistoryViewModel(extras.history),
   }
 }
 

@@ -3,13 +3,13 @@ import {conflict, forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {addDestroyedDataNotice} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
-import {auditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
+import {loadAuditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import {assertNotBarredFromFinding, listBarringImpairments} from '../finding/barring-impairments.ts'
 import {loadRequestedFinding} from '../finding/finding.routes.ts'
 import type {TortStepKind} from './tables.ts'
@@ -35,7 +35,7 @@ import {
   tortsPath,
 } from './tort.ts'
 import {
-  surroundingTortSteps,
+  splitTortStepsAround,
   type TortStepField,
   tortFieldsByStepKind,
   tortOutcomes,
@@ -58,9 +58,11 @@ function allFields(kind: TortStepKind) {
   const pays = kind === 'order' || kind === 'payment'
   return {
     onDay: field.actDay({help: 'tort.form.onDayHelp'}),
-    letter: field.omissible(field.text(120, {...need('letter'), label: `tort.form.letter.${kind}`, width: 'medium'})),
-    outcome: field.omissible(field.radios(tortOutcomes, 'tort.outcome')),
-    amount: field.omissible(
+    letter: field.asRemovableField(
+      field.text(120, {...need('letter'), label: `tort.form.letter.${kind}`, width: 'medium'}),
+    ),
+    outcome: field.asRemovableField(field.radios(tortOutcomes, 'tort.outcome')),
+    amount: field.asRemovableField(
       field.money(
         {},
         {
@@ -71,7 +73,7 @@ function allFields(kind: TortStepKind) {
       ),
     ),
     occurredOn: field.date({help: 'tort.form.occurredOnHelp', optional: true}),
-    persons: field.omissible(
+    persons: field.asRemovableField(
       field.textarea(2000, {
         ...need('persons'),
         label: kind === 'payment' ? 'tort.form.payer' : 'tort.field.persons',
@@ -84,7 +86,7 @@ function allFields(kind: TortStepKind) {
       help: kind === 'payment' ? 'tort.form.instalmentHelp' : 'tort.form.nextDueOnHelp',
       optional: true,
     }),
-    words: field.omissible(
+    words: field.asRemovableField(
       field.textarea(4000, {...need('words'), label: parts.words ? 'tort.form.grounds' : 'tort.field.words', rows: 3}),
     ),
   }
@@ -204,7 +206,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
         : validateTortStep(
             tort.step.kind,
             input,
-            surroundingTortSteps(activeTortSteps(tort.steps), tort.step, deps.clock.today()),
+            splitTortStepsAround(activeTortSteps(tort.steps), tort.step, deps.clock.today()),
           ),
     run: (tx, {finding, step}, {files: uploads, ...input}, {version}) =>
       correctTortStep(tx, finding.id, step.id, {...input, version}, {uploads, keys: deps.keys}),
@@ -246,7 +248,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const closed = parseQueryParams(ctx).state === 'closed'
   const torts = sortTortsByDay(await listTortSummaries(deps.db, ability, closed ? 'closed' : 'open', today), closed)
   const read = {torts, closed, agencies: await agenciesById(deps.db)}
-  const list = await arrangeList(ctx, tortListSource(read, reader))
+  const list = await applyListSortAndGrouping(ctx, tortListSource(read, reader))
   const page = list.complete(tortsPage({...read, torts: list.rows ?? torts}, reader))
   const [unit] = closed ? await listOwnAuditUnits(deps.db, ability, 'read', 'TortCase') : []
   return unit ? await addDestroyedDataNotice(page, deps.db, {unitId: unit.id}, reader.t) : page
@@ -267,7 +269,7 @@ async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
   await recordNamesViewed(ctx, deps, read)
   const extras = {
     limits: await loadTortTimeLimits(deps.db, reader.today),
-    auditorName: (await auditorNames(deps.db, [auditorId])).get(auditorId) ?? null,
+    auditorName: (await loadAuditorNames(deps.db, [auditorId])).get(auditorId) ?? null,
     files: await listFileViewsByRecord(deps, tortStepFileSubject, pluckIds(steps), reader.t),
     history: row
       ? await loadTimeline(deps, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)

@@ -36,10 +36,10 @@ async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>
 }
 
 /**
- * The keys of two lists of finding IDs that permissions depend on. `barredTortsKey` lists the tort cases that an
+ * The keys of two lists of finding IDs that permissions depend on. `inaccessibleTortCasesKey` lists the tort cases that an
  * auditor may not access, and `tortsToHandOverKey` the cases whose auditor in charge has impaired independence.
  */
-export const barredTortsKey = 'audit.barred-torts'
+export const inaccessibleTortCasesKey = 'audit.barred-torts'
 export const tortsToHandOverKey = 'audit.torts-to-hand-over'
 
 /**
@@ -69,8 +69,8 @@ export const tortCases = entity('tortCase', {
       if (has('auditor') && actor.officialId !== null)
         allow(['confide', 'edit'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
       allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortsToHandOverKey)}})
-      if (tied(barredTortsKey).length > 0)
-        forbid(['read', 'confide', 'edit'], 'TortCase', {findingId: {$in: tied(barredTortsKey)}})
+      if (tied(inaccessibleTortCasesKey).length > 0)
+        forbid(['read', 'confide', 'edit'], 'TortCase', {findingId: {$in: tied(inaccessibleTortCasesKey)}})
     },
   },
 })

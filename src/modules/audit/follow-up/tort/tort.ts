@@ -138,10 +138,10 @@ export function listAllowedTortSteps(
   return [...new Set([...tortStages[next], ...besides.flatMap(([holds, kinds]) => (holds ? kinds : []))])]
 }
 
-export type Limitation = {limit: TortLimitName; from: Day; endsOn: Day}
+export type TortLimitationPeriod = {limit: TortLimitName; from: Day; endsOn: Day}
 
 /** Lists the running limitation periods, earliest end date first. They stop running once an order to pay is made. */
-function listLimitationPeriods(steps: readonly TortStepSummary[], limits: TortTimeLimits): Limitation[] {
+function listLimitationPeriods(steps: readonly TortStepSummary[], limits: TortTimeLimits): TortLimitationPeriod[] {
   if (findLastStep(steps, 'closed') || findLastDecision(steps)?.kind === 'order') return []
   if (findCurrentStep(steps)?.kind === 'no-liability') return []
   const ruling = findLastStep(steps, 'ruling')

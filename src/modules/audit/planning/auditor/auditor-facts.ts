@@ -1,4 +1,4 @@
-import {occurrenceFacts, type RuleTerm, type Subject} from '#core/rules'
+import {type RuleTerm, recurringDutyDateFields, type Subject} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {incompatibleDuties} from './auditor.ts'
 
@@ -33,7 +33,7 @@ export const auditorSubject: Subject = {
         en: 'day the code of ethics was last acknowledged',
       },
     },
-    ...occurrenceFacts,
+    ...recurringDutyDateFields,
     yearEndsOn: {
       type: 'date',
       plan: true,

@@ -2,13 +2,13 @@
 // the fiscal years for which the compliance rules check each of these two duties.
 import type {Occurrence} from '#core/rules'
 import {
-  allocateActsToYears,
+  buildYearOccurrenceLabel,
+  calculateDutyReminderDays,
+  createYearlyDutyDateLookup,
   type Deadlines,
-  dutyLeadDays,
+  groupCompletionsByFiscalYear,
   mayPredateRecords,
-  type YearlyAct,
-  yearlyDutyDates,
-  yearOccurrence,
+  type YearlyDutyCompletion,
 } from '#modules/compliance'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import type {AuditorAcknowledgementTable, AuditorTrainingTable} from '../../tables.ts'
@@ -26,17 +26,20 @@ export type AuditorTenure = {
 
 const servedYears = ({years, isAuditorOn}: AuditorTenure) => years.filter((year) => isAuditorOn(fiscalYearEnd(year)))
 
-const withYearsOfActs = (years: readonly number[], acts: readonly YearlyAct[]): number[] =>
+const withYearsOfActs = (years: readonly number[], acts: readonly YearlyDutyCompletion[]): number[] =>
   [...new Set([...years, ...acts.map(({day, forYear}) => forYear ?? fiscalYearOf(day))])].sort((a, b) => a - b)
 
 /**
  * Lists the years in which the ethics rule is checked: years with an acknowledgement, and years on whose deadline the
  * official was an auditor.
  */
-export function ethicsOccurrences(service: AuditorTenure, rows: readonly AuditorAcknowledgementTable[]): Occurrence[] {
+export function listEthicsYearsToCheck(
+  service: AuditorTenure,
+  rows: readonly AuditorAcknowledgementTable[],
+): Occurrence[] {
   const {today, isAuditorOn, law} = service
   const acts = rows.map((row) => ({day: row.acknowledgedOn, forYear: row.fiscalYear})).filter(({day}) => day <= today)
-  const datesOf = yearlyDutyDates({...service, acts}, servedYears(service))
+  const datesOf = createYearlyDutyDateLookup({...service, acts}, servedYears(service))
   const nextYear = fiscalYearOf(today) + 1
   const years = [...service.years, nextYear]
   return withYearsOfActs(years, acts).flatMap((year) => {
@@ -46,9 +49,9 @@ export function ethicsOccurrences(service: AuditorTenure, rows: readonly Auditor
     // until the end of the fiscal year, like a new auditor.
     if (!isAuditorOn(deadlineOf(facts.countsFrom))) facts.countsFrom = fiscalYearEnd(year - 1)
     const dueOn = deadlineOf(facts.countsFrom)
-    if (year === nextYear && dueOn > addDays(today, dutyLeadDays())) return []
+    if (year === nextYear && dueOn > addDays(today, calculateDutyReminderDays())) return []
     if (!facts.doneOn && !(years.includes(year) && isAuditorOn(dueOn))) return []
-    return {...yearOccurrence(year), facts, hasLapsed: !isAuditorOn(today)}
+    return {...buildYearOccurrenceLabel(year), facts, hasLapsed: !isAuditorOn(today)}
   })
 }
 
@@ -59,7 +62,7 @@ const totalHours = (trainings: readonly {minutes: number}[]) =>
  * Lists the years in which the training rule is checked: years in which the required hours were reached, and years at
  * whose end the official was an auditor.
  */
-export function trainingOccurrences(service: AuditorTenure, rows: readonly AuditorTrainingTable[]): Occurrence[] {
+export function listTrainingYearsToCheck(service: AuditorTenure, rows: readonly AuditorTrainingTable[]): Occurrence[] {
   const {today, isAuditorOn, law} = service
   const acts = rows
     .map(({heldOn, fiscalYear, minutes}) => ({day: heldOn, forYear: fiscalYear, minutes}))
@@ -68,13 +71,13 @@ export function trainingOccurrences(service: AuditorTenure, rows: readonly Audit
     totalHours(trainings) >= law.number('hours', fiscalYearEnd(year))
   const isRecorded = (year: number) => !mayPredateRecords({...service, acts}, year)
   const served = servedYears(service)
-  const byYear = allocateActsToYears(acts, served.filter(isRecorded), reachesGoal)
+  const byYear = groupCompletionsByFiscalYear(acts, served.filter(isRecorded), reachesGoal)
   return withYearsOfActs(served, acts).flatMap((year) => {
     const trainings = byYear.get(year) ?? []
     const doneOn = trainings.find((_, index) => reachesGoal(trainings.slice(0, index + 1), year))?.day ?? null
     if (doneOn === null && !served.includes(year)) return []
     const trainingHoursThisFiscalYear = doneOn || isRecorded(year) ? totalHours(trainings) : undefined
     const facts = {yearEndsOn: fiscalYearEnd(year), trainingHoursThisFiscalYear, doneOn}
-    return {...yearOccurrence(year), facts, hasLapsed: !isAuditorOn(today)}
+    return {...buildYearOccurrenceLabel(year), facts, hasLapsed: !isAuditorOn(today)}
   })
 }

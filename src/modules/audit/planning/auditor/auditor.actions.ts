@@ -2,7 +2,7 @@ import {type Action, can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {agenciesById} from '../../agencies.ts'
-import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
+import {resolveDutyFiscalYear, validateYearlyDutyDate} from '../../yearly-act.ts'
 import type {
   AuditorDutyInput,
   AuditorTrainingInput,
@@ -13,9 +13,9 @@ import {
   type AuditorRow,
   auditorDuties,
   auditorTrainings,
-  auditUnits,
   ethicsAcknowledgements,
   independenceConfirmations,
+  listOpenAuditUnits,
   visibleAuditor,
 } from './auditor.store.ts'
 import {ethicsRule, hoursToMinutes, independenceRule, minutesToHours} from './auditor.ts'
@@ -72,7 +72,7 @@ export async function recordAuditorTraining(tx: Tx, id: string, input: AuditorTr
   const {unitId} = await requireAuditor(tx, id, 'train')
   const {topic, heldOn, hours} = input
   const act = {dateField: 'heldOn', day: heldOn, fiscalYear: input.fiscalYear}
-  validateYearlyAct(tx, act)
+  validateYearlyDutyDate(tx, act)
   // By default a course counts for the year in which it was held. Otherwise a whole course could be allocated to an
   // earlier year that lacks only a few hours.
   const fiscalYear = input.fiscalYear ?? fiscalYearOf(heldOn)
@@ -99,7 +99,7 @@ export const trainingCorrection = auditorTrainings.correction({
   apply(tx, row, input: CorrectedAct<'heldOn'>, {parent: {unitId}}) {
     const {heldOn, reason} = input
     const fiscalYear = input.fiscalYear ?? row.fiscalYear
-    validateYearlyAct(tx, {dateField: 'heldOn', day: heldOn, fiscalYear})
+    validateYearlyDutyDate(tx, {dateField: 'heldOn', day: heldOn, fiscalYear})
     return auditorTrainings.change(tx, row, {heldOn, fiscalYear}, 'training-corrected', {unitId, reason})
   },
 })
@@ -113,7 +113,7 @@ export async function acknowledgeEthics(
 ): Promise<void> {
   const {unitId} = await requireAuditor(tx, id, 'acknowledge')
   const act = {dateField: 'acknowledgedOn', day: input.acknowledgedOn ?? tx.today, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveCountedYear(tx, deps, {rule: ethicsRule, ownerId: id}, act)
+  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: ethicsRule, ownerId: id}, act)
   await ethicsAcknowledgements.add(tx, {officialId: id, acknowledgedOn: act.day, fiscalYear}, 'ethics-acknowledged', {
     unitId,
   })
@@ -125,7 +125,7 @@ export const ethicsAcknowledgementCorrection = ethicsAcknowledgements.correction
   apply(tx, row, input: CorrectedAct<'acknowledgedOn'>, {parent: {unitId}}) {
     const {acknowledgedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? row.fiscalYear
-    validateYearlyAct(tx, {dateField: 'acknowledgedOn', day: acknowledgedOn, fiscalYear})
+    validateYearlyDutyDate(tx, {dateField: 'acknowledgedOn', day: acknowledgedOn, fiscalYear})
     return ethicsAcknowledgements.change(tx, row, {acknowledgedOn, fiscalYear}, 'acknowledgement-corrected', {
       unitId,
       reason,
@@ -145,7 +145,7 @@ export const ethicsAcknowledgementWithdrawal = ethicsAcknowledgements.withdrawal
  * @throws Refusal not-found, forbidden
  */
 async function requireConfirmableUnit(tx: Tx, unitId: string) {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('confirm', 'AuditUnit', unit)
   return unit
@@ -160,7 +160,7 @@ export async function confirmIndependence(
 ): Promise<void> {
   await requireConfirmableUnit(tx, unitId)
   const act = {dateField: 'confirmedOn', day: input.confirmedOn ?? tx.today, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveCountedYear(tx, deps, {rule: independenceRule, ownerId: unitId}, act)
+  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: independenceRule, ownerId: unitId}, act)
   await independenceConfirmations.add(
     tx,
     {unitId, confirmedOn: act.day, fiscalYear, limits: input.limits},
@@ -174,7 +174,7 @@ export const independenceConfirmationCorrection = independenceConfirmations.corr
   apply(tx, row, input: CorrectedAct<'confirmedOn'>, {parent: {unitId}}) {
     const {confirmedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? row.fiscalYear
-    validateYearlyAct(tx, {dateField: 'confirmedOn', day: confirmedOn, fiscalYear})
+    validateYearlyDutyDate(tx, {dateField: 'confirmedOn', day: confirmedOn, fiscalYear})
     return independenceConfirmations.change(tx, row, {confirmedOn, fiscalYear}, 'confirmation-corrected', {
       unitId,
       reason,

@@ -1,9 +1,9 @@
 import {z} from 'zod'
 import type {Problem} from '#lib'
-import {type Day, plainNumber} from '#thai'
+import {type Day, normaliseIdentifierNumber} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
-import {countedYearField, trainingYearField} from '../../yearly-act.ts'
+import {buildFieldError} from '#web/fields'
+import {dutyFiscalYearField, trainingYearField} from '../../yearly-act.ts'
 import {auditorDutyKinds} from './auditor.ts'
 
 export const auditorDutyFields = {
@@ -16,7 +16,7 @@ export const auditorDutyFields = {
 export type AuditorDutyInput = Input<typeof auditorDutyFields>
 
 export const validateDateRangeOrder = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}): Problem[] =>
-  fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : []
+  fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'audit.problem.endsBeforeItBegins')] : []
 
 const maxHours = 400
 
@@ -25,7 +25,7 @@ const hours = z
   .string()
   .nullish()
   .transform((typed, context) => {
-    const text = plainNumber(typed ?? '')
+    const text = normaliseIdentifierNumber(typed ?? '')
     const refuse = (message: string) => {
       context.addIssue({code: 'custom', message})
       return z.NEVER
@@ -47,13 +47,13 @@ export type AuditorTrainingInput = Input<typeof trainingFields>
 
 export const ethicsAcknowledgementFields = {
   acknowledgedOn: field.actDay({label: 'audit.acknowledgement.day', help: 'audit.yearlyAct.dayHelp', optional: true}),
-  fiscalYear: countedYearField,
+  fiscalYear: dutyFiscalYearField,
 }
 export type EthicsAcknowledgementInput = Input<typeof ethicsAcknowledgementFields>
 
 export const independenceConfirmationFields = {
   confirmedOn: field.actDay({label: 'audit.unit.confirmedOn', help: 'audit.yearlyAct.dayHelp', optional: true}),
-  fiscalYear: countedYearField,
+  fiscalYear: dutyFiscalYearField,
   limits: field.textarea(2000, {label: 'audit.unit.limits', help: 'audit.unit.limitsHelp', optional: true}),
 }
 export type IndependenceConfirmationInput = Input<typeof independenceConfirmationFields>

@@ -1,11 +1,11 @@
 import {type Action, can, type Translate} from '#core'
 import {formatPositionName} from '#modules/personnel'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {type Day, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {auditTabs} from '../../audit-tabs.ts'
 import type {AuditorStatus} from '../../auditor-status.ts'
-import {kinPath} from '../../fieldwork/team/auditor-kin.ts'
+import {auditorRelativesPath} from '../../fieldwork/team/auditor-kin.ts'
 import type {AuditorDutyTable, AuditorTrainingTable, IndependenceConfirmationTable} from '../../tables.ts'
 import type {AuditorRecords, AuditorRow, AuditUnit} from './auditor.store.ts'
 import {auditorPath, auditorsPath, independenceConfirmationPath, isDutyActiveOn, minutesToHours} from './auditor.ts'
@@ -134,7 +134,9 @@ export function auditorPage(
       yearlyActRow(each, each.acknowledgedOn, `${path}/acknowledgement`, may('acknowledge')),
     ),
     newAcknowledgement: may('acknowledge') ? `${path}/acknowledgement` : null,
-    kin: can(ability, 'read', 'AuditorKin', {officialId: row.id, unitId: row.unitId}) ? kinPath(row.id) : null,
+    kin: can(ability, 'read', 'AuditorKin', {officialId: row.id, unitId: row.unitId})
+      ? auditorRelativesPath(row.id)
+      : null,
     newDuty: may('record') ? `${path}/duties/new` : null,
     newTraining: may('train') ? `${path}/trainings/new` : null,
     acknowledge: may('acknowledge')
@@ -148,7 +150,7 @@ export function auditorPage(
         )
       : null,
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 

@@ -23,7 +23,7 @@ import {
 import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {buildAuditorStatuses} from '../../auditor-status.ts'
 import {listAuditUnitSigners} from '../../fieldwork/paper/signer.store.ts'
-import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
+import {correctedYearField, suggestDutyFiscalYear} from '../../yearly-act.ts'
 import {
   acknowledgeEthics,
   auditorDutyWithdrawal,
@@ -49,8 +49,8 @@ import {auditorPage, auditorsPage} from './auditor.page.ts'
 import {
   type AuditorRow,
   type AuditUnit,
-  auditUnits,
   listIndependenceConfirmations,
+  listOpenAuditUnits,
   loadAuditorRecords,
   visibleAuditor,
   visibleAuditors,
@@ -130,7 +130,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     postTo: `${auditorRoute}/trainings`,
     load: auditorFor('train'),
     fields: trainingFields,
-    suggest: (_, ctx) => suggestCountedYear(deps, null, parseQueryParams(ctx)),
+    suggest: (_, ctx) => suggestDutyFiscalYear(deps, null, parseQueryParams(ctx)),
     run: (tx, {id}, input) => recordAuditorTraining(tx, id, input),
     flash: 'audit.said.trainingRecorded',
   })
@@ -157,7 +157,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     load: auditorFor('acknowledge'),
     fields: ethicsAcknowledgementFields,
     widgets: async () => ({acknowledgedOn: await nextDueHelp(deps, ethicsRule, 'audit.acknowledgement.dayHelp')}),
-    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: ethicsRule, ownerId: id}, parseQueryParams(ctx)),
+    suggest: ({id}, ctx) => suggestDutyFiscalYear(deps, {rule: ethicsRule, ownerId: id}, parseQueryParams(ctx)),
     run: (tx, {id}, input) => acknowledgeEthics(tx, deps, id, input),
     flash: 'audit.said.acknowledged',
   })
@@ -188,7 +188,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
 
 function confirmationRoutes(router: Routes, deps: Deps): void {
   async function load({state, params}: Ctx) {
-    const unit = (await auditUnits(deps.db)).find(({id}) => id === params.id)
+    const unit = (await listOpenAuditUnits(deps.db)).find(({id}) => id === params.id)
     if (!unit || !can(state.caller.ability, 'read', 'AuditUnit', unit)) throw notFound()
     if (!can(state.caller.ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
     return unit
@@ -199,7 +199,7 @@ function confirmationRoutes(router: Routes, deps: Deps): void {
     path,
     fields: independenceConfirmationFields,
     widgets: async () => ({confirmedOn: await nextDueHelp(deps, independenceRule, 'audit.confirmation.dayHelp')}),
-    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: independenceRule, ownerId: id}, parseQueryParams(ctx)),
+    suggest: ({id}, ctx) => suggestDutyFiscalYear(deps, {rule: independenceRule, ownerId: id}, parseQueryParams(ctx)),
     run: (tx, {id}, input) => confirmIndependence(tx, deps, id, input),
     flash: 'audit.said.confirmed',
   })
@@ -227,7 +227,7 @@ async function loadAuditors(ctx: Ctx, deps: Deps) {
   if (!canSome(caller.ability, 'read', 'AuditUnit')) throw notFound()
   const rows = await visibleAuditors(deps.db, caller.ability)
   const ids = pluckIds(rows)
-  const reached = (await auditUnits(deps.db)).filter((unit) => can(caller.ability, 'read', 'AuditUnit', unit))
+  const reached = (await listOpenAuditUnits(deps.db)).filter((unit) => can(caller.ability, 'read', 'AuditUnit', unit))
   const units = []
   for (const unit of reached)
     units.push({

@@ -7,17 +7,17 @@ import {listDisabledModules} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, fullName} from '#thai'
 import {buildAuditorStatuses} from '../../auditor-status.ts'
 import {
-  auditUnits,
   listCurrentAndFormerAuditors,
+  listOpenAuditUnits,
   loadAuditorBatch,
   loadAuditorBatchAsOf,
   loadAuditorRecords,
 } from './auditor.store.ts'
 import {committeeDutyRule, ethicsRule, incompatibleDutyRule, trainingRule} from './auditor.ts'
 import {auditorSubject} from './auditor-facts.ts'
-import {ethicsOccurrences, trainingOccurrences} from './auditor-years.ts'
-import {otherDutyOccurrences} from './other-duties.ts'
-import {auditorResolvingForm} from './resolving-forms.ts'
+import {listEthicsYearsToCheck, listTrainingYearsToCheck} from './auditor-years.ts'
+import {listNonAuditDutiesToCheck} from './other-duties.ts'
+import {findFormToFixAuditorBreach} from './resolving-forms.ts'
 
 type Official = Awaited<ReturnType<typeof listCurrentAndFormerAuditors>>[number]
 
@@ -38,7 +38,7 @@ export const auditorRuleSubject: RuleSubject = {
         : all.filter(({id}) => id > (batch.after ?? '')).slice(0, batch.limit)
     return readFilteredBatch(which, select, (officials) => readAuditors(deps, officials, on))
   },
-  mend: auditorResolvingForm,
+  mend: findFormToFixAuditorBreach,
   // A change to a personnel file triggers a new check, because the official may have joined or left the unit.
   touchedBy: {
     hears: ['Official'],
@@ -54,7 +54,7 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
   const {db, clock} = deps
   const today = on ?? clock.today()
   const ids = pluckIds(officials)
-  const unitIds = pluckIds(await auditUnits(db))
+  const unitIds = pluckIds(await listOpenAuditUnits(db))
   const present = on === null ? await loadAuditorBatch(db, {ids}) : await loadAuditorBatchAsOf(db, {ids}, on)
   const presentUnits = new Map(present.map(({id, unitId}) => [id, unitId]))
   const timelineOf = await loadServiceTimelines(db, ids, 'recorded')
@@ -80,8 +80,8 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     const recordsBeginOn = named && isAuditorOn(fiscalYearEnd(fiscalYearOf(named))) ? named : null
     const service = {today, years, recordsBeginOn, isAuditorOn, law}
     const isOwn = ({officialId}: {officialId: string}) => officialId === id
-    const ethics = ethicsOccurrences(service, records.acknowledgements.filter(isOwn))
-    const training = trainingOccurrences(service, records.trainings.filter(isOwn))
+    const ethics = listEthicsYearsToCheck(service, records.acknowledgements.filter(isOwn))
+    const training = listTrainingYearsToCheck(service, records.trainings.filter(isOwn))
     // When checking non-audit duties, a posting to the audit unit without a start date is assumed to have begun at the
     // official's first appointment. A past duty is therefore excused only if a dated posting shows that the official
     // joined the unit after the duty.
@@ -92,8 +92,8 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     const occurrences = {
       [ethicsRule]: ethics,
       [trainingRule]: training,
-      [committeeDutyRule]: otherDutyOccurrences(tenure, seats),
-      [incompatibleDutyRule]: otherDutyOccurrences(tenure, incompatible),
+      [committeeDutyRule]: listNonAuditDutiesToCheck(tenure, seats),
+      [incompatibleDutyRule]: listNonAuditDutiesToCheck(tenure, incompatible),
     }
     const isFormer = !presentUnits.has(id)
     if (isFormer && Object.values(occurrences).flat().length === 0) return []

@@ -9,7 +9,7 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {formerOfficialNames, leftService, listUnitStaffOnDate} from '#modules/personnel'
+import {leftService, listUnitStaffOnDate, loadFormerOfficialNames} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
   AuditorAcknowledgementTable,
@@ -49,7 +49,7 @@ export const independenceConfirmations = withEvents('independenceConfirmation', 
  * Builds a query for serving officials who are posted to an internal audit unit. The posting makes someone an auditor,
  * not the role of their account.
  */
-export const postedAuditors = (db: Reader) =>
+export const selectCurrentAuditors = (db: Reader) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -57,8 +57,8 @@ export const postedAuditors = (db: Reader) =>
     .where('official.status', '<>', leftService)
 
 /** Builds a subquery for the IDs of posted auditors who have not reached their retirement date. */
-export const presentAuditorIds = (db: Reader, today: Day) =>
-  postedAuditors(db)
+export const selectUnretiredAuditorIds = (db: Reader, today: Day) =>
+  selectCurrentAuditors(db)
     .select('official.id')
     .where((eb) => eb.or([eb('official.retiresOn', 'is', null), eb('official.retiresOn', '>', today)]))
 
@@ -78,7 +78,7 @@ export type AuditorRow = Awaited<ReturnType<typeof visibleAuditors>>[number]
 
 /** Lists the auditors that the user may read, ordered by name. */
 export const visibleAuditors = (db: Reader, ability: Ability) =>
-  postedAuditors(db)
+  selectCurrentAuditors(db)
     .select(columns)
     .where(visible(ability, 'read', 'Auditor', 'official'))
     .orderBy('official.sortKey')
@@ -86,7 +86,7 @@ export const visibleAuditors = (db: Reader, ability: Ability) =>
     .execute()
 
 export const visibleAuditor = (db: Reader, ability: Ability, id: string): Promise<AuditorRow | undefined> =>
-  postedAuditors(db)
+  selectCurrentAuditors(db)
     .select(columns)
     .where('official.id', '=', id)
     .where(visible(ability, 'read', 'Auditor', 'official'))
@@ -112,8 +112,8 @@ export function visibleAuditorIds(db: Reader, ability: Ability) {
 /** Loads a batch of current auditors for a compliance check, either by ID or as the next page after an ID. */
 export async function loadAuditorBatch(db: Reader, which: RecordBatch): Promise<AuditorRow[]> {
   if ('ids' in which)
-    return readInBatches(which.ids, (ids) => postedAuditors(db).select(columns).where('official.id', 'in', ids))
-  return readBatch(postedAuditors(db).select(columns), 'official.id', which)
+    return readInBatches(which.ids, (ids) => selectCurrentAuditors(db).select(columns).where('official.id', 'in', ids))
+  return readBatch(selectCurrentAuditors(db).select(columns), 'official.id', which)
 }
 
 /**
@@ -121,7 +121,7 @@ export async function loadAuditorBatch(db: Reader, which: RecordBatch): Promise<
  * are audit units today.
  */
 export async function loadAuditorBatchAsOf(db: Reader, which: RecordBatch, day: Day) {
-  const units = await auditUnits(db, day)
+  const units = await listOpenAuditUnits(db, day)
   const unitIds = units.map(({id}) => id)
   const posted = await listUnitStaffOnDate(db, unitIds, day)
   if ('ids' in which) return posted.filter(({id}) => which.ids.includes(id))
@@ -150,7 +150,7 @@ export function listCurrentAndFormerAuditors(db: Reader) {
  * made none, and no rows for a former auditor.
  */
 export const listAuditorAcknowledgements = (db: Reader, id: string) =>
-  postedAuditors(db)
+  selectCurrentAuditors(db)
     .leftJoin('auditorAcknowledgement as act', 'act.officialId', 'official.id')
     .select(['act.id', 'act.acknowledgedOn as day', 'act.fiscalYear as forYear'])
     .where('official.id', '=', id)
@@ -161,7 +161,7 @@ export const listAuditorAcknowledgements = (db: Reader, id: string) =>
  * row.
  */
 export const listAuditorTrainings = (db: Reader, id: string) =>
-  postedAuditors(db)
+  selectCurrentAuditors(db)
     .leftJoin('auditorTraining as act', 'act.officialId', 'official.id')
     .select(['act.id', 'act.heldOn as day', 'act.fiscalYear as forYear'])
     .where('official.id', '=', id)
@@ -170,7 +170,7 @@ export const listAuditorTrainings = (db: Reader, id: string) =>
 
 /** Lists the duties that an auditor has besides auditing. Returns an empty list for a former auditor. */
 export const listAuditorDuties = (db: Reader, id: string): Promise<AuditorDutyTable[]> =>
-  postedAuditors(db)
+  selectCurrentAuditors(db)
     .innerJoin('auditorDuty as duty', 'duty.officialId', 'official.id')
     .selectAll('duty')
     .where('official.id', '=', id)
@@ -217,7 +217,7 @@ const openUnits = cachedQuery((db: Reader, {day}: {day: Day | undefined}) =>
  * Lists the open internal audit units, of which a province has one. If `day` is given, `confirmedOn` is the last
  * confirmation of independence up to that date.
  */
-export const auditUnits = async (db: Reader, day: Day | null = null): Promise<AuditUnit[]> =>
+export const listOpenAuditUnits = async (db: Reader, day: Day | null = null): Promise<AuditUnit[]> =>
   (await openUnits(db, {day: day ?? undefined})).map((row) => ({...row, unitId: row.id}))
 
 /**
@@ -271,17 +271,17 @@ export const visibleAuditUnitIds = (db: Reader, ability: Ability) =>
     .select('auditUnit.id')
     .where(visible(ability, 'read', 'AuditUnit', 'auditUnit'))
 
-export async function auditUnitNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadAuditUnitNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db.selectFrom('unit').select(['id', 'name']).where('id', 'in', ids).execute()
   return new Map(rows.map(({id, name}) => [id, name]))
 }
 
-export async function auditorNames(db: Reader, ids: string[], on?: Day | null): Promise<Map<string, string>> {
+export async function loadAuditorNames(db: Reader, ids: string[], on?: Day | null): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('official')
     .select(['id', 'title', 'firstName', 'surname'])
     .where('id', 'in', ids)
     .execute()
-  const former = on ? await formerOfficialNames(db, ids, on) : null
+  const former = on ? await loadFormerOfficialNames(db, ids, on) : null
   return new Map(rows.map((row) => [row.id, former?.get(row.id) ?? fullName(row)]))
 }

@@ -16,7 +16,7 @@ const maxDescriptionLength = 100
  * Lists the non-audit duties that the compliance rules must check, each as a separate `Occurrence`. A duty is included
  * if the official held it while being an auditor, at any time between `judgedFrom` and today.
  */
-export function otherDutyOccurrences(service: Tenure, duties: readonly AuditorDutyTable[]): Occurrence[] {
+export function listNonAuditDutiesToCheck(service: Tenure, duties: readonly AuditorDutyTable[]): Occurrence[] {
   const {today, isAuditorOn} = service
   return duties.flatMap((duty) => {
     const {id, kind, fromDay, toDay} = duty

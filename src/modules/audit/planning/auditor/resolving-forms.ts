@@ -1,10 +1,10 @@
 // Finds the form in which a user can fix a breach of a compliance rule about an auditor or about the audit unit's
 // independence.
 import {type Action, can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
-import {findActForYear} from '#modules/compliance'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {findDutyCompletionForYear} from '#modules/compliance'
 import {fiscalYearEnd, fiscalYearOf} from '#thai'
-import {withCountedYear} from '../../yearly-act.ts'
+import {addFiscalYearToPath} from '../../yearly-act.ts'
 import {
   listAuditorAcknowledgements,
   listAuditorDuties,
@@ -13,11 +13,11 @@ import {
 } from './auditor.store.ts'
 import {auditorPath, ethicsRule, independenceConfirmationPath, isDutyActiveOn, trainingRule} from './auditor.ts'
 
-export async function auditorResolvingForm(
+export async function findFormToFixAuditorBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, caller, ruleId, unitId, occurrence, isPast} = context
   const today = deps.clock.today()
   const path = auditorPath(id)
@@ -25,14 +25,14 @@ export async function auditorResolvingForm(
   const may = (action: Action<'Auditor'>) => can(caller.ability, action, 'Auditor', {id, unitId})
   if (ruleId === ethicsRule || fact === 'ethicsAcknowledgedOn') {
     const rows = await listAuditorAcknowledgements(deps.db, id)
-    const late = isPast && findActForYear(rows, year)
-    const href = late ? `${path}/acknowledgement/${late.id}/edit` : withCountedYear(`${path}/acknowledgement`, year)
+    const late = isPast && findDutyCompletionForYear(rows, year)
+    const href = late ? `${path}/acknowledgement/${late.id}/edit` : addFiscalYearToPath(`${path}/acknowledgement`, year)
     return {href, isAllowed: rows.length > 0 && may('acknowledge'), role: 'auditor'}
   }
   if (ruleId === trainingRule || fact === 'trainingHoursThisFiscalYear') {
     const rows = await listAuditorTrainings(deps.db, id)
     const late = isPast && rows.find(({day, forYear}) => forYear === year && day !== null && day > fiscalYearEnd(year))
-    const href = late ? `${path}/trainings/${late.id}/edit` : withCountedYear(`${path}/trainings/new`, year)
+    const href = late ? `${path}/trainings/${late.id}/edit` : addFiscalYearToPath(`${path}/trainings/new`, year)
     return {href, isAllowed: rows.length > 0 && may('train')}
   }
   const duty = (await listAuditorDuties(deps.db, id)).find((each) =>
@@ -43,11 +43,11 @@ export async function auditorResolvingForm(
   return duty ? {href: `${path}/duties/${duty.id}/end`, isAllowed: may('record')} : null
 }
 
-export async function independenceResolvingForm(
+export async function findFormToFixIndependenceBreach(
   year: number,
-  {deps, unitId, isPast}: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  {deps, unitId, isPast}: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const path = independenceConfirmationPath(unitId ?? '')
-  const late = isPast && findActForYear(await listIndependenceConfirmationDates(deps.db, unitId ?? ''), year)
-  return late ? `${path}/${late.id}/edit` : withCountedYear(path, year)
+  const late = isPast && findDutyCompletionForYear(await listIndependenceConfirmationDates(deps.db, unitId ?? ''), year)
+  return late ? `${path}/${late.id}/edit` : addFiscalYearToPath(path, year)
 }

@@ -1,9 +1,9 @@
 import {can, type Deps, insertOrRefuse, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type ApprovalResult, type ApprovalRouting, submitForApproval} from '#services/approvals'
-import {changesAfterDecision} from '../../approval.ts'
-import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
-import {auditUnits} from '../auditor/auditor.store.ts'
+import {buildApprovalOutcomeColumns} from '../../approval.ts'
+import {resolveDutyFiscalYear, validateYearlyDutyDate} from '../../yearly-act.ts'
+import {listOpenAuditUnits} from '../auditor/auditor.store.ts'
 import type {AuditPublicationInput, CharterReview} from './audit-charter.fields.ts'
 import {
   charterReviews,
@@ -19,7 +19,7 @@ import {charterMatter, charterReviewRule} from './audit-charter.ts'
  * @throws Refusal conflict: there is a draft already
  */
 export async function draftCharter(tx: Tx, unitId: string, {text}: {text: string}): Promise<string> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'AuditCharter', {unitId})
   const editions = await listUnitCharters(tx.db, [unitId])
@@ -53,7 +53,7 @@ export async function proposeCharter(tx: Tx, deps: Deps, id: string, input: Appr
 
 export async function applyCharterDecision(tx: Tx, id: string, ended: ApprovalResult): Promise<void> {
   const row = await charters.locked(tx, id, null)
-  await charters.change(tx, row, changesAfterDecision(ended), ended.state, {after: {day: ended.on}})
+  await charters.change(tx, row, buildApprovalOutcomeColumns(ended), ended.state, {after: {day: ended.on}})
   if (ended.state === 'approved') await supersedeCharters(tx.db, row)
 }
 
@@ -75,7 +75,7 @@ export async function reviewCharter(tx: Tx, deps: Deps, id: string, input: Chart
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {reviewedOn, result, note} = input
   const act = {dateField: 'reviewedOn', day: reviewedOn, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveCountedYear(tx, deps, {rule: charterReviewRule, ownerId: row.unitId}, act)
+  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: charterReviewRule, ownerId: row.unitId}, act)
   if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
   const {payload} = await charterReviews.insert(tx, {charterId: id, reviewedOn, fiscalYear, result, note})
   const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn
@@ -93,7 +93,7 @@ export const charterReviewCorrection = charterReviews.correction({
   ) {
     const {reviewedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? review.fiscalYear
-    validateYearlyAct(tx, {dateField: 'reviewedOn', day: reviewedOn, fiscalYear})
+    validateYearlyDutyDate(tx, {dateField: 'reviewedOn', day: reviewedOn, fiscalYear})
     if (charter.approvedOn && reviewedOn < charter.approvedOn)
       throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
     await charterReviews.change(tx, review, {reviewedOn, fiscalYear}, 'review-corrected', {

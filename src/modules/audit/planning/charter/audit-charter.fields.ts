@@ -1,5 +1,5 @@
 import {field, type VersionedInput} from '#web'
-import {countedYearField} from '../../yearly-act.ts'
+import {dutyFiscalYearField} from '../../yearly-act.ts'
 
 export const charterTextFields = {
   text: field.textarea(60_000, {label: 'audit.charter.text', help: 'audit.charter.textHelp', rows: 24}),
@@ -15,7 +15,7 @@ export type AuditPublicationInput = VersionedInput<typeof publicationFields>
 /** The fields of the charter's yearly review. */
 export const charterReviewFields = {
   reviewedOn: field.actDay({label: 'audit.charter.reviewedOn'}),
-  fiscalYear: countedYearField,
+  fiscalYear: dutyFiscalYearField,
   result: field.radios(['fit', 'revise'], 'audit.charter.result', {label: 'audit.charter.review.result'}),
   note: field.textarea(4000, {label: 'audit.charter.review.note', optional: true}),
 }

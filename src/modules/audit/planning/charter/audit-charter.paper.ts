@@ -4,15 +4,15 @@ import type {Reader} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  createNameFreezer,
-  planAmendmentStake,
+  assessPlanApprovalConflictOfInterest,
+  createSubmittedNameLookup,
   textBlock,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {reopenCharter} from '../../from-paper/decision-withdrawal.actions.ts'
 import {defineAuditMemorandum} from '../../memorandum.ts'
-import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {loadAuditUnitNames} from '../auditor/auditor.store.ts'
 import {applyCharterDecision, proposeCharter} from './audit-charter.actions.ts'
 import {charterById, charters, listUnitCharters} from './audit-charter.store.ts'
 import {charterMatter, charterPath} from './audit-charter.ts'
@@ -41,7 +41,11 @@ export const charterApproval: ApprovalKind = {
     const row = await charterById(typing.db, id)
     const all = row ? await listUnitCharters(typing.db, [row.unitId]) : []
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
-    return planAmendmentStake(typing, {subject: 'AuditCharter', table: 'auditCharter', id}, isAmendment)
+    return assessPlanApprovalConflictOfInterest(
+      typing,
+      {subject: 'AuditCharter', table: 'auditCharter', id},
+      isAmendment,
+    )
   },
   propose: proposeCharter,
   ended: applyCharterDecision,
@@ -60,14 +64,14 @@ async function buildCharterRequest(
 ): Promise<ApprovalRequest | null> {
   const row = await charterById(db, id)
   if (!row) return null
-  const {say, usedNames} = createNameFreezer(frozen)
-  const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
+  const {say, usedNames} = createSubmittedNameLookup(frozen)
+  const unitName = say(row.unitId, (await loadAuditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   return {
     unitId: row.unitId,
     unitName,
     title: `ขออนุมัติกฎบัตรการตรวจสอบภายใน ฉบับที่ ${row.edition}`,
     amount: null,
-    ...shippedBody({
+    ...buildBodyFromStandardWording({
       kind: charterMatter,
       unitId: row.unitId,
       shipped,

@@ -2,8 +2,8 @@ import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
-import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
+import {createSignerSuggestions} from '#services/from-paper'
+import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -31,10 +31,15 @@ import {auditTabs} from '../../audit-tabs.ts'
 import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
 import {checkPublication, paperApprovalPageText, publishedApprovalFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {type ApprovalRef, auditProposalForm, listApprovalRefs, returnedDraftNotice} from '../../paper-refs.ts'
+import {
+  type ApprovalRequestSummary,
+  buildAuditApprovalRequestForm,
+  buildReturnedDraftNotice,
+  listApprovalRequestSummaries,
+} from '../../paper-refs.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
-import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
+import {correctedYearField, suggestDutyFiscalYear} from '../../yearly-act.ts'
 import {
   charterReviewCorrection,
   charterReviewWithdrawal,
@@ -91,7 +96,7 @@ function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: PageReader)
 type AuditCharterPageData = {
   row: AuditCharterTable
   reviews: AuditCharterReviewTable[]
-  papers: ApprovalRef[]
+  papers: ApprovalRequestSummary[]
   panels: Panel[]
   history: RecordTimeline
 }
@@ -126,13 +131,13 @@ function charterPage({row, reviews, papers, panels, history}: AuditCharterPageDa
       correction: may('propose') ? `${path}/reviews/${id}/edit` : null,
       mistake: may('propose') ? `${path}/reviews/${id}/mistake` : null,
     })),
-    returned: returnedDraftNotice(papers, row.state === 'draft', t),
+    returned: buildReturnedDraftNotice(papers, row.state === 'draft', t),
     papers: papers.map((approvalRequest) => ({
       ...approvalRequest,
       badge: decisionStateBadge(approvalRequest.state, t),
     })),
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -192,7 +197,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     path: `${charterRoute}/review`,
     fields: charterReviewFields,
     suggest: ({unitId}, ctx) =>
-      suggestCountedYear(deps, {rule: charterReviewRule, ownerId: unitId}, parseQueryParams(ctx)),
+      suggestDutyFiscalYear(deps, {rule: charterReviewRule, ownerId: unitId}, parseQueryParams(ctx)),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => reviewCharter(tx, deps, id, {...input, version}),
     flash: 'audit.said.reviewed',
@@ -223,7 +228,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     path: `${charterRoute}/from-paper`,
     requireOpen: requireDraft,
     fields: publishedApprovalFields,
-    widgets: offerSigners(deps, `${charterMatter}-approved`),
+    widgets: createSignerSuggestions(deps, `${charterMatter}-approved`),
     version: (row) => row.version,
     page: paperApprovalPageText,
     check: checkPublication,
@@ -233,12 +238,12 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${charterRoute}/proposal`,
     requireOpen: requireDraft,
-    ...auditProposalForm<AuditCharterTable>(charterApproval, charterMemoTemplate.name, formatEditionName),
+    ...buildAuditApprovalRequestForm<AuditCharterTable>(charterApproval, charterMemoTemplate.name, formatEditionName),
     view: 'audit/proposal',
     model: async ({id, state}, {page}, ctx) => ({
       ...(await page()),
-      returned: returnedDraftNotice(
-        await listApprovalRefs(deps.db, 'AuditCharter', id),
+      returned: buildReturnedDraftNotice(
+        await listApprovalRequestSummaries(deps.db, 'AuditCharter', id),
         state === 'draft',
         translatorFor(ctx),
       ),
@@ -264,7 +269,7 @@ async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
   const data = {
     row,
     reviews: inspects ? await listCharterReviews(deps.db, row.id) : [],
-    papers: inspects ? await listApprovalRefs(deps.db, 'AuditCharter', row.id) : [],
+    papers: inspects ? await listApprovalRequestSummaries(deps.db, 'AuditCharter', row.id) : [],
     panels: inspects ? await loadRecordPanels(deps, caller, {subject: 'AuditCharter', id: row.id}, lang) : [],
     history: await loadTimeline(deps, caller, 'AuditCharter', row.id, lang),
   }

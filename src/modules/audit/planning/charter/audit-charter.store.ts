@@ -85,7 +85,7 @@ type CharterAct = {id: string; reviewId: string | null; day: string | null; forY
  * Lists the events that satisfy the duty to review the audit charter every year: the approval of each edition, and each
  * recorded review.
  */
-export const listCharterReviewActs = (rows: readonly CharterWithReview[]): CharterAct[] => [
+export const listCharterApprovalsAndReviews = (rows: readonly CharterWithReview[]): CharterAct[] => [
   ...new Map(rows.map(({id, approvedOn}) => [id, {id, reviewId: null, day: approvedOn, forYear: null}])).values(),
   ...rows.map(({id, reviewId, reviewedOn, fiscalYear}) => ({id, reviewId, day: reviewedOn, forYear: fiscalYear})),
 ]

@@ -1,7 +1,7 @@
 import type {RuleSubject, Subject} from '#core/rules'
 import {approverKeys, approvers} from '../../approver.ts'
 import {loadCharterBatch} from './audit-charter.store.ts'
-import {charterResolvingForm} from './resolving-forms.ts'
+import {findFormToFixCharterBreach} from './resolving-forms.ts'
 
 const auditCharter: Subject = {
   name: 'audit-charter',
@@ -43,5 +43,5 @@ export const charterRuleSubject: RuleSubject = {
       facts: {approvedOn, approvedBy, publishedToAuditeesOn: publishedOn, reviewedOn},
     }))
   },
-  mend: charterResolvingForm,
+  mend: findFormToFixCharterBreach,
 }

@@ -2,10 +2,10 @@ import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound, Refusal} from '#lib'
 import {type ApprovalResult, type ApprovalRouting, isBeingCorrected, submitForApproval} from '#services/approvals'
 import {listAuditableAgencies} from '../../agencies.ts'
-import {changesAfterDecision} from '../../approval.ts'
-import {planItemsRemedy} from '../../set-up.ts'
+import {buildApprovalOutcomeColumns} from '../../approval.ts'
+import {buildFixPlanItemsHint} from '../../set-up.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
-import {auditUnits} from '../auditor/auditor.store.ts'
+import {listOpenAuditUnits} from '../auditor/auditor.store.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
 import {validateAuditableAgency} from '../universe/auditable-choice.ts'
 import type {LongTermItemInput, LongTermPlanInput} from './long-term-audit-plan.fields.ts'
@@ -16,7 +16,7 @@ import {
   findLongTermSubmissionProblem,
   findOverlappingPlan,
   listLongTermPlanYears,
-  longTermMatter,
+  longTermPlanMatter,
   longTermPlanPath,
   parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
@@ -48,7 +48,7 @@ const yearsOverlapMessage = ({fromYear, toYear, state}: LongTermAuditPlanTable) 
  * @throws Refusal not-found, forbidden; invalid at `fromYear`: another plan covers some of these years
  */
 export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermPlanInput): Promise<string> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'LongTermAuditPlan', {unitId})
   const plans = await lockLongTermPlans(tx.db, unitId)
@@ -153,9 +153,9 @@ export async function draftNextLongTermEdition(tx: Tx, id: string): Promise<stri
 export async function proposeLongTermPlan(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
   const row = await lockDraftLongTermPlan(tx, id, 'propose')
   const why = findLongTermSubmissionProblem(await listLongTermItems(tx.db, id))
-  if (why) throw new Refusal('conflict', why, [], planItemsRemedy(longTermPlanPath(id)))
+  if (why) throw new Refusal('conflict', why, [], buildFixPlanItemsHint(longTermPlanPath(id)))
   await longTermPlans.update(tx, row, {state: 'proposed'})
-  const decisionId = await submitForApproval(tx, deps, {matter: longTermMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: longTermPlanMatter, subjectId: id, ...input})
   longTermPlans.tell(tx, row, 'proposed', {after: {edition: row.edition}})
   return decisionId
 }
@@ -163,7 +163,7 @@ export async function proposeLongTermPlan(tx: Tx, deps: Deps, id: string, input:
 export async function applyLongTermPlanDecision(tx: Tx, id: string, ended: ApprovalResult): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
   const payload = {after: {day: ended.on}, ...(ended.words && {reason: ended.words})}
-  await longTermPlans.change(tx, row, changesAfterDecision(ended), ended.state, payload)
+  await longTermPlans.change(tx, row, buildApprovalOutcomeColumns(ended), ended.state, payload)
   if (ended.state === 'approved') await supersedeLongTermPlans(tx.db, row)
 }
 

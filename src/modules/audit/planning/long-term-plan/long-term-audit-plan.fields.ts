@@ -1,6 +1,6 @@
 import type {Problem} from '#lib'
 import {field, type Input, plainOptions} from '#web'
-import {choices, problemAt, wholeNumber} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, wholeNumber} from '#web/fields'
 import {auditKinds} from '../../audit-kind.ts'
 
 const minYears = 3
@@ -20,17 +20,17 @@ export const longTermPlanFields = {
 }
 export type LongTermPlanInput = Input<typeof longTermPlanFields>
 
-export function validateLongTermSpan({fromYear, toYear}: Partial<LongTermPlanInput>): Problem[] {
+export function validateLongTermPlanDuration({fromYear, toYear}: Partial<LongTermPlanInput>): Problem[] {
   if (fromYear === undefined || toYear === undefined) return []
   const years = toYear - fromYear + 1
-  return years < minYears || years > maxYears ? [problemAt('toYear', 'audit.longTerm.problem.span')] : []
+  return years < minYears || years > maxYears ? [buildFieldError('toYear', 'audit.longTerm.problem.span')] : []
 }
 
 /** Builds the checkboxes for the years in which an item is audited. At least one year is required. */
-export const longTermYearsField = (years: readonly string[]) =>
+export const buildAuditYearsField = (years: readonly string[]) =>
   field.custom(
     {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: plainOptions(years)},
-    choices(years)
+    multipleChoiceSchema(years)
       .refine((chosen) => chosen.length > 0, {message: 'form.tooFew', params: {min: 1}})
       .transform((chosen) => [...new Set(chosen)].map(Number).sort((a, b) => a - b)),
   )
@@ -40,7 +40,7 @@ export const longTermItemFields = {
   what: field.text(255, {label: 'audit.longTerm.item.what', help: 'audit.longTerm.item.whatHelp'}),
   agencyId: field.reference({label: 'audit.longTerm.item.agency'}),
   kind: field.select(auditKinds, 'audit.kind', {label: 'audit.longTerm.item.kind'}),
-  years: longTermYearsField([]),
+  years: buildAuditYearsField([]),
   why: field.textarea(2000, {label: 'audit.longTerm.item.why', help: 'audit.longTerm.item.whyHelp', optional: true}),
 }
 export type LongTermItemInput = Input<typeof longTermItemFields>

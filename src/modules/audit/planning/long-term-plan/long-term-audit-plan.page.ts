@@ -1,12 +1,12 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatDay, formatNumber} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {approvalStateTones, draftMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
-import {type ApprovalRef, returnedDraftNotice} from '../../paper-refs.ts'
+import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {formatTrackRecord, type TrackRecord} from '../universe/track-record.ts'
 import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
@@ -99,7 +99,7 @@ type LongTermAuditPlanPageData = {
   items: TrackedItem[]
   /** All editions of the plan, which are identified by having the same first year. */
   editions: LongTermAuditPlanTable[]
-  papers: ApprovalRef[]
+  papers: ApprovalRequestSummary[]
   panels: Panel[]
   history: RecordTimeline
 }
@@ -140,13 +140,13 @@ export function longTermPlanPage(
             current: edition.id === row.id,
             badge: editionBadge(edition, t),
           })),
-    returned: returnedDraftNotice(papers, row.state === 'draft', t),
+    returned: buildReturnedDraftNotice(papers, row.state === 'draft', t),
     papers: papers.map((approvalRequest) => ({
       ...approvalRequest,
       badge: decisionStateBadge(approvalRequest.state, t),
     })),
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 

@@ -4,30 +4,30 @@ import {type Reader, translator} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  createNameFreezer,
+  assessPlanApprovalConflictOfInterest,
+  createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
   numericCell,
-  planAmendmentStake,
   textBlock,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {reopenLongTermPlan} from '../../from-paper/decision-withdrawal.actions.ts'
 import {defineAuditMemorandum} from '../../memorandum.ts'
-import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {loadAuditUnitNames} from '../auditor/auditor.store.ts'
 import {applyLongTermPlanDecision, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
 import {listLongTermEditions, longTermPlanById, longTermPlans} from './long-term-audit-plan.store.ts'
 import {
   listLongTermPlanYears,
-  longTermMatter,
+  longTermPlanMatter,
   longTermPlanPath,
   parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
 import {type LongTermItem, listLongTermItems} from './long-term-item.store.ts'
 
 export const longTermPlanMemoTemplate = defineAuditMemorandum({
-  matter: longTermMatter,
+  matter: longTermPlanMatter,
   subject: 'LongTermAuditPlan',
   back: longTermPlanPath,
   draw: (db, id) => buildLongTermPlanRequest(db, id),
@@ -50,7 +50,11 @@ export const longTermApproval: ApprovalKind = {
     const row = await longTermPlanById(typing.db, id)
     const all = row ? await listLongTermEditions(typing.db, row) : []
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
-    return planAmendmentStake(typing, {subject: 'LongTermAuditPlan', table: 'longTermAuditPlan', id}, isAmendment)
+    return assessPlanApprovalConflictOfInterest(
+      typing,
+      {subject: 'LongTermAuditPlan', table: 'longTermAuditPlan', id},
+      isAmendment,
+    )
   },
   propose: proposeLongTermPlan,
   ended: applyLongTermPlanDecision,
@@ -73,12 +77,12 @@ async function buildLongTermPlanRequest(
 ): Promise<ApprovalRequest | null> {
   const row = await longTermPlanById(db, id)
   if (!row) return null
-  const {say, usedNames} = createNameFreezer(frozen)
+  const {say, usedNames} = createSubmittedNameLookup(frozen)
   const items = (await listLongTermItems(db, id)).map((item) => ({
     ...item,
     agencyName: say(item.agencyId, item.agencyName),
   }))
-  const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
+  const unitName = say(row.unitId, (await loadAuditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   const years = listLongTermPlanYears(row)
   const name = `แผนการตรวจสอบระยะยาว ปีงบประมาณ พ.ศ. ${row.fromYear}–${row.toYear}`
   const which = row.edition > 1 ? `${name} ฉบับที่ ${row.edition}` : name
@@ -87,8 +91,8 @@ async function buildLongTermPlanRequest(
     unitName,
     title: `ขออนุมัติ${which}`,
     amount: null,
-    ...shippedBody({
-      kind: longTermMatter,
+    ...buildBodyFromStandardWording({
+      kind: longTermPlanMatter,
       unitId: row.unitId,
       shipped,
       required: {

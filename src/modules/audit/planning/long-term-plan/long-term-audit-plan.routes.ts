@@ -3,7 +3,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {conflict, idPattern, notFound} from '#lib'
 import {paperApprovalFields, withTextCorrection} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -26,12 +26,16 @@ import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {longTermPlanTextCorrection, recordLongTermApproval} from '../../from-paper/approval.actions.ts'
 import {paperApprovalPageText} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {auditProposalForm, listApprovalRefs, returnedDraftNotice} from '../../paper-refs.ts'
+import {
+  buildAuditApprovalRequestForm,
+  buildReturnedDraftNotice,
+  listApprovalRequestSummaries,
+} from '../../paper-refs.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
-import {auditableAreaWidget, fillFormFromAuditable, validateAuditableAgency} from '../universe/auditable-choice.ts'
-import {readTrackRecords} from '../universe/track-record.store.ts'
+import {buildAuditableAreaSelect, fillFormFromAuditable, validateAuditableAgency} from '../universe/auditable-choice.ts'
+import {loadAuditHistoryLookup} from '../universe/track-record.store.ts'
 import {
   addLongTermItem,
   changeLongTermItem,
@@ -42,10 +46,10 @@ import {
   proposeLongTermPlan,
 } from './long-term-audit-plan.actions.ts'
 import {
+  buildAuditYearsField,
   longTermItemFields,
   longTermPlanFields,
-  longTermYearsField,
-  validateLongTermSpan,
+  validateLongTermPlanDuration,
 } from './long-term-audit-plan.fields.ts'
 import {formatLongTermPlanName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
 import {longTermApproval, longTermPlanMemoTemplate} from './long-term-audit-plan.paper.ts'
@@ -54,7 +58,7 @@ import {
   findLongTermSubmissionProblem,
   listLongTermPlanYears,
   longTermItemPath,
-  longTermMatter,
+  longTermPlanMatter,
   longTermPlanPath,
   longTermPlansPath,
   parseLongTermItemYears,
@@ -97,7 +101,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
       const fromYear = fiscalYearOf(deps.clock.today()) + 1
       return {fromYear, toYear: fromYear + 4}
     },
-    check: validateLongTermSpan,
+    check: validateLongTermPlanDuration,
     run: (tx, unitId, input) => draftLongTermPlan(tx, unitId, input),
     redirect: longTermPlanPath,
     flash: 'audit.said.drafted',
@@ -120,7 +124,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     fields: longTermPlanFields,
     values: (row) => row,
     version: (row) => row.version,
-    check: validateLongTermSpan,
+    check: validateLongTermPlanDuration,
     run: (tx, {id}, input, {version}) => editLongTermPlan(tx, id, {...input, version}),
     flash: 'audit.said.edited',
   })
@@ -129,7 +133,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
     fields: paperApprovalFields,
-    widgets: offerSigners(deps, `${longTermMatter}-approved`),
+    widgets: createSignerSuggestions(deps, `${longTermPlanMatter}-approved`),
     version: (row) => row.version,
     page: paperApprovalPageText,
     run: (tx, {id}, input, {version}) => recordLongTermApproval(tx, deps, id, {...input, version}),
@@ -139,7 +143,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/proposal`,
     load: loadById(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
-    ...auditProposalForm<LongTermAuditPlanTable>(
+    ...buildAuditApprovalRequestForm<LongTermAuditPlanTable>(
       longTermApproval,
       longTermPlanMemoTemplate.name,
       formatLongTermPlanName,
@@ -150,8 +154,8 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
       const page = await shown.page()
       const why = findLongTermSubmissionProblem(await listLongTermItems(deps.db, id))
       const refused = page.refused ?? (why && callout('attention', t(why.key, why.values)))
-      const returned = returnedDraftNotice(
-        await listApprovalRefs(deps.db, 'LongTermAuditPlan', id),
+      const returned = buildReturnedDraftNotice(
+        await listApprovalRequestSummaries(deps.db, 'LongTermAuditPlan', id),
         state === 'draft',
         t,
       )
@@ -174,7 +178,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadById(deps, longTermPlans, 'read')(ctx)
   const items = await listLongTermItems(deps.db, row.id)
   const areas = await listLongTermPlanAreas(deps.db, row, items)
-  const trackOf = await readTrackRecords(deps.db, row.unitId)
+  const trackOf = await loadAuditHistoryLookup(deps.db, row.unitId)
   const data = {
     row,
     items: items.map((item) => {
@@ -182,7 +186,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
       return {...item, track: area ? trackOf(area) : null}
     }),
     editions: await listLongTermEditions(deps.db, row),
-    papers: await listApprovalRefs(deps.db, 'LongTermAuditPlan', row.id),
+    papers: await listApprovalRequestSummaries(deps.db, 'LongTermAuditPlan', row.id),
     panels: await loadRecordPanels(deps, caller, {subject: 'LongTermAuditPlan', id: row.id}, lang),
     history: await loadTimeline(deps, caller, 'LongTermAuditPlan', row.id, lang),
   }
@@ -207,14 +211,14 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
     adapt(plan: PlanWithItem, ctx: Ctx) {
       const body = fillFormFromAuditable(plan.auditable, ctx.state.body)
       const filled = (name: 'what' | 'agencyId') =>
-        field.parsedBy(
+        field.withSchema(
           longTermItemFields[name],
           z.preprocess(() => body[name], longTermItemFields[name].schema),
         )
       return {
         what: filled('what'),
         agencyId: filled('agencyId'),
-        years: longTermYearsField(listLongTermPlanYears(plan).map(String)),
+        years: buildAuditYearsField(listLongTermPlanYears(plan).map(String)),
       }
     },
     widgets: (plan: PlanWithItem, t: Translate, ctx: Ctx) => itemChoices(deps, plan, t, ctx),
@@ -261,7 +265,7 @@ async function loadItem(ctx: Ctx, deps: Deps): Promise<PlanWithItem> {
 async function itemChoices({db}: Deps, {item, ...plan}: PlanWithItem, t: Translate, {state}: Ctx) {
   const all = await listAuditableAgencies(db)
   const auditables = await listLongTermPlanAreas(db, plan, item ? [item] : [])
-  const subject = auditableAreaWidget(auditables, [item?.auditableId, state.body.auditableId], all)
+  const subject = buildAuditableAreaSelect(auditables, [item?.auditableId, state.body.auditableId], all)
   const others = all.filter(({id}) => id !== plan.unitId)
   const options = agencyOptions(others, item?.agencyId).map((option) =>
     item?.agencyClosedOn && option.value === item.agencyId

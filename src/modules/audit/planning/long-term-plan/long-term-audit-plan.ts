@@ -3,7 +3,7 @@
 import {type Message, readJson} from '#lib'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 
-export const longTermMatter = 'long-term-audit-plan'
+export const longTermPlanMatter = 'long-term-audit-plan'
 
 export const longTermPlansPath = '/audit/long-term-plans'
 export const longTermPlanPath = (id: string): string => `${longTermPlansPath}/${id}`

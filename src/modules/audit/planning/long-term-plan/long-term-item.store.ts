@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Reader, withEvents} from '#core'
-import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
+import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {AuditableTable, LongTermAuditPlanTable, LongTermItemTable} from '../../tables.ts'
 import {listYearAuditables} from '../universe/auditable.store.ts'
 import {auditableLineageId, removeWhitespace} from '../universe/auditable.ts'
@@ -26,12 +26,12 @@ export async function listLongTermItems(db: Reader, planId: string): Promise<Lon
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .innerJoin('longTermAuditPlan as plan', 'plan.id', 'longTermItem.planId')
     .selectAll('longTermItem')
-    .select(agencyColumnsOn(sql.ref('plan.approvedOn')))
+    .select(selectAgencyColumnsAsOf(sql.ref('plan.approvedOn')))
     .where('longTermItem.planId', '=', planId)
     .orderBy('longTermItem.position')
     .orderBy('longTermItem.id')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 /**

@@ -1,7 +1,7 @@
 import {hasChangedFields, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem, pluckIds} from '#lib'
 import {field, type Input, rowField} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {AuditKind} from '../../audit-kind.ts'
 import {
   addAnnualPlanItem,
@@ -14,12 +14,17 @@ import {
 import {annualPlanEditions, findAnnualPlanByYear, listAnnualPlanEditions} from '../plan/annual-audit-plan.store.ts'
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
 import {
+  droppedAuditRecords,
+  formatUnfinishedAuditName,
   listEngagementsByLineage,
-  planDrops,
   type UnfinishedAudit,
-  unfinishedAuditName,
 } from '../plan/carry-over.store.ts'
-import {annualPlanItems, deleteOmission, listOmittedHighRisks, listPlanEditionItems} from '../plan/plan-item.store.ts'
+import {
+  annualPlanItems,
+  deletePlanOmission,
+  listOmittedHighRisks,
+  listPlanEditionItems,
+} from '../plan/plan-item.store.ts'
 import {parsePlanItemLists, type StaffedAudit, withBarredAuditors} from '../plan/plan-staff.store.ts'
 import {carryRiskScoresForward} from '../risk/risk-assessment.actions.ts'
 import {copyUniverseFromLastYear} from '../universe/auditable.actions.ts'
@@ -30,7 +35,7 @@ import {
   loadNewYearPlanData,
   type NewYearPlanData,
 } from './new-year.store.ts'
-import {proposeMonths} from './proposed-months.store.ts'
+import {proposeAuditMonths} from './proposed-months.store.ts'
 import {suggestPlanItems} from './suggestions.ts'
 
 const thai = translator('th')
@@ -104,7 +109,7 @@ export function validateCarryOverDecision({key, outcome, ...input}: Decision, au
     [outcome === 'carried' && audit.isCancelled, 'outcome', 'carryOver.problem.cancelled'],
     [outcome === 'dropped' && audit.isFieldworkOver, 'outcome', 'carryOver.problem.reportOwed'],
   ]
-  return faults.flatMap(([isWrong, name, message]) => (isWrong ? problemAt(rowField(name, key), message) : []))
+  return faults.flatMap(([isWrong, name, message]) => (isWrong ? buildFieldError(rowField(name, key), message) : []))
 }
 
 const toCarriedItemColumns = ({personDays, budget, months, reason}: Decision) => ({
@@ -145,15 +150,15 @@ export async function decideUnfinishedAudits(
     const audit = requireUnfinishedAudit(draft, decision)
     if (audit.isDecided !== requireUnfinishedAudit(before, decision).isDecided) throw conflict('refusal.changed')
     const {outcome} = decision
-    const drop = audit.drop && (await planDrops.locked(tx, audit.drop.id, null))
-    if (drop && outcome !== 'dropped') await planDrops.remove(tx, drop, 'drop-withdrawn', event)
+    const drop = audit.drop && (await droppedAuditRecords.locked(tx, audit.drop.id, null))
+    if (drop && outcome !== 'dropped') await droppedAuditRecords.remove(tx, drop, 'drop-withdrawn', event)
     if (audit.carried && outcome !== 'carried') await removeAnnualPlanItem(tx, planId, audit.carried.id)
     if (outcome === 'carried') problems.push(...(await carryOverAudit(tx, draft, audit, decision)))
     if (outcome !== 'dropped') continue
     const reason = decision.reason ?? ''
     const {id: lineageId, fromYear, agencyId} = audit
-    const row = {editionId, lineageId, fromYear, what: unfinishedAuditName(audit), agencyId, reason}
-    await planDrops.put(tx, drop, row, 'audit-dropped', {...event, reason})
+    const row = {editionId, lineageId, fromYear, what: formatUnfinishedAuditName(audit), agencyId, reason}
+    await droppedAuditRecords.put(tx, drop, row, 'audit-dropped', {...event, reason})
   }
   if (problems.length > 0) throw invalid(problems)
   return planId
@@ -165,7 +170,7 @@ async function carryOverAudit(tx: Tx, draft: Draft, audit: UnfinishedAudit, deci
   const planned = await listPlanEditionItems(tx.db, editionId)
   const twin = findDuplicatePlanItem({...draft, planned}, audit)
   if (twin && (await listEngagementsByLineage(tx.db, unitId, [twin.lineageId])).some((each) => !each.cancelledOn))
-    return [problemAt(rowField('outcome', audit.id), 'carryOver.problem.twinOpened')]
+    return [buildFieldError(rowField('outcome', audit.id), 'carryOver.problem.twinOpened')]
   const columns = {...toCarriedItemColumns(decision), lineageId: audit.id, carriedFromYear: audit.fromYear}
   const existing = audit.carried ?? twin
   if (existing) {
@@ -180,11 +185,11 @@ async function carryOverAudit(tx: Tx, draft: Draft, audit: UnfinishedAudit, deci
   }
   const {item, engagement, agencyId} = audit
   const auditable = item && draft.thingOf(item)
-  if (auditable) await deleteOmission(tx.db, editionId, auditable.id)
+  if (auditable) await deletePlanOmission(tx.db, editionId, auditable.id)
   const row = {
     ...{editionId, agencyId, ...columns},
     position: (planned.at(-1)?.position ?? 0) + 1,
-    what: unfinishedAuditName(audit),
+    what: formatUnfinishedAuditName(audit),
     auditableId: auditable?.id ?? null,
     kind: item?.kind ?? engagement?.kind ?? 'compliance',
     objective: item?.objective ?? thai('carryOver.objective'),
@@ -215,7 +220,7 @@ export async function draftPlanFromSuggestions(tx: Tx, before: NewYearPlanData, 
   if (input.scoresReason)
     await carryRiskScoresForward(tx, unitId, {year, things: pluckIds(draft.scoresToCarry), reason: input.scoresReason})
   const unordered = {orderedBy: null, orderLetter: null, orderedOn: null, version: 0}
-  const proposed = await proposeMonths(tx.db, draft, suggestions)
+  const proposed = await proposeAuditMonths(tx.db, draft, suggestions)
   for (const suggestion of ticked) {
     const values = {...suggestion.values, months: proposed.ofSuggestion(suggestion.id).months}
     const auditors = await defaultAuditors(tx, draft, values)

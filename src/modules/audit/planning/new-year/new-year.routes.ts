@@ -8,15 +8,15 @@ import {type Ctx, field, formGroup, type Routes} from '#web'
 import {optionalText, optionalTickedValues} from '#web/fields'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {
-  assertSameJointVersion,
+  assertCombinedVersionUnchanged,
+  calculateCombinedVersion,
   flattenRowValues,
   getRecordForRow,
-  jointVersion,
-  numberedRows,
+  repeatFieldsPerRecord,
   sectionedFormView,
 } from '../../fieldwork/stage/stage-form.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {planItemsRemedy, requireAuditors} from '../../set-up.ts'
+import {buildFixPlanItemsHint, createHasAuditorsCheck} from '../../set-up.ts'
 import {carryOverPath, fiscalYearBeingPlanned, planDraftPath, planPath, plansPath} from '../plan/annual-audit-plan.ts'
 import {universeYearPath} from '../universe/auditable.ts'
 import {
@@ -31,7 +31,7 @@ import {
   loadNewYearPlanData,
   type NewYearPlanData,
 } from './new-year.store.ts'
-import {proposeMonths} from './proposed-months.store.ts'
+import {proposeAuditMonths} from './proposed-months.store.ts'
 import {suggestionSourceLabel, suggestPlanItems} from './suggestions.ts'
 
 /** Loads the planning data for the requested year, which must be the current or the next fiscal year. */
@@ -57,7 +57,7 @@ const newYearForms = (router: Routes, deps: Deps, messages: string) =>
 
 async function loadUnfinished(ctx: Ctx, deps: Deps) {
   const read = await loadYear(ctx, deps)
-  const proposed = await proposeMonths(deps.db, read)
+  const proposed = await proposeAuditMonths(deps.db, read)
   const audits = await Promise.all(
     read.unfinished.map(async (audit, at) => ({
       ...audit,
@@ -67,7 +67,7 @@ async function loadUnfinished(ctx: Ctx, deps: Deps) {
       daysLeft: await estimateRemainingPersonDays(deps.db, audit, read.year),
     })),
   )
-  return {...read, audits, version: jointVersion(audits.map(({id, carried, drop}) => [id, carried, drop]))}
+  return {...read, audits, version: calculateCombinedVersion(audits.map(({id, carried, drop}) => [id, carried, drop]))}
 }
 type CarryOverFormData = Awaited<ReturnType<typeof loadUnfinished>>
 
@@ -100,14 +100,14 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
     load: (ctx: Ctx) => loadUnfinished(ctx, deps),
     requireOpen({edition}) {
       if (edition?.state === 'proposed')
-        throw conflict('carryOver.problem.proposed', planItemsRemedy(planPath(edition.planId)))
+        throw conflict('carryOver.problem.proposed', buildFixPlanItemsHint(planPath(edition.planId)))
     },
     fields: {
       year: yearField,
       reason: field.textarea(4000, {optional: true, help: true, rows: 2}),
-      decisions: numberedRows(carryOverDecisionFields),
+      decisions: repeatFieldsPerRecord(carryOverDecisionFields),
     },
-    adapt: ({audits}) => ({decisions: numberedRows(carryOverDecisionFields, audits)}),
+    adapt: ({audits}) => ({decisions: repeatFieldsPerRecord(carryOverDecisionFields, audits)}),
     values: (read) => ({
       year: read.year,
       ...flattenRowValues<CarryOverFormData['audits'][number], unknown>(
@@ -134,7 +134,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
         validateCarryOverDecision(each, getRecordForRow(audits, each.key)),
       ),
     run(tx, read, {decisions, reason}, {version}) {
-      assertSameJointVersion(read, version)
+      assertCombinedVersionUnchanged(read, version)
       return decideUnfinishedAudits(tx, read, withReason(decisions, reason))
     },
     redirect: (id) => (id ? planPath(id) : plansPath),
@@ -144,7 +144,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
 
 async function buildSuggestionOptions({db}: Deps, read: NewYearPlanData, t: Translate) {
   const suggestions = suggestPlanItems(read)
-  const proposed = await proposeMonths(db, read, suggestions)
+  const proposed = await proposeAuditMonths(db, read, suggestions)
   return suggestions.map(({id, source, values, isUnfinished}) => {
     const {months, fits} = proposed.ofSuggestion(id)
     const help = [
@@ -172,7 +172,7 @@ export function planDraftRoutes(router: Routes, deps: Deps): void {
       const isEmpty = things.length + suggestPlanItems(read).length === 0
       return isEmpty ? {location: universeYearPath(year), flash: {key: 'planDraft.problem.nothing'}} : null
     },
-    requireOpen: requireAuditors(deps),
+    requireOpen: createHasAuditorsCheck(deps),
     fields: {
       year: yearField,
       scoresReason: reason,

@@ -7,7 +7,7 @@ import {listAuditorFreeDays} from '../schedule/free-days.ts'
 import {listAuditorAbsences} from '../schedule/schedule.store.ts'
 import {fiscalYearSpan, intersectSpans, listMonthsInSpan} from '../schedule/working-time.ts'
 import {estimateRemainingPersonDays, findDuplicatePlanItem, type NewYearPlanData} from './new-year.store.ts'
-import {type MonthlyCapacity, spreadOverMonths} from './spread-months.ts'
+import {assignAuditsToMonths, type MonthlyCapacity} from './spread-months.ts'
 import {listRemainingFiscalMonths, type PlanItemSuggestion} from './suggestions.ts'
 
 /** Each auditor's working days by month from today on, less recorded absences and the days after a known departure. */
@@ -34,7 +34,7 @@ async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYea
  * drafting the plan. Selected suggestions come next, and unselected suggestions last.
  * @returns functions that return the months for the ID of an unfinished audit or a suggestion
  */
-export async function proposeMonths(
+export async function proposeAuditMonths(
   db: Reader,
   read: NewYearPlanData,
   suggestions: readonly PlanItemSuggestion[] = [],
@@ -65,7 +65,7 @@ export async function proposeMonths(
     suggestions.map(({id, isTicked, values}) => ({...values, id: `suggestion.${id}`, isTicked, isUrgent: false})),
   )
   const planned = await withBars(read.planned.map((item) => ({...item, ...parsePlanItemLists(item)})))
-  const chosen = spreadOverMonths({openMonths, capacity: await readCapacity(db, read), planned}, [
+  const chosen = assignAuditsToMonths({openMonths, capacity: await readCapacity(db, read), planned}, [
     await withBars(unfinished),
     suggested.filter(({isTicked}) => isTicked),
     suggested.filter(({isTicked}) => !isTicked),

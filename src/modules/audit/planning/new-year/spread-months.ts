@@ -90,7 +90,7 @@ type Year = {
  * enough capacity.
  * @returns the months, keyed by audit ID
  */
-export function spreadOverMonths(
+export function assignAuditsToMonths(
   {openMonths, capacity, planned}: Year,
   batches: readonly (readonly AuditNeedingMonths[])[],
 ): Map<string, ChosenMonths> {

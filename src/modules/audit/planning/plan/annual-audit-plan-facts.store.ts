@@ -9,7 +9,7 @@ import {auditDropReasonSql} from './plan-item.store.ts'
 import {readPlanProgress} from './plan-progress.store.ts'
 import {pickPlanningBasis} from './planning-basis.ts'
 
-export type PlanFacts = {
+export type AnnualPlanComplianceFacts = {
   plan: AnnualAuditPlanTable
   unitName: string
   riskAssessedOn: string | null
@@ -23,7 +23,11 @@ export type PlanFacts = {
   yearReportedOn: Day | null
 }
 
-export async function loadAnnualPlanFacts(db: Reader, which: RecordBatch, day: Day): Promise<PlanFacts[]> {
+export async function loadAnnualPlanFacts(
+  db: Reader,
+  which: RecordBatch,
+  day: Day,
+): Promise<AnnualPlanComplianceFacts[]> {
   const plans = await loadPlanBatch(db, which)
   if (plans.length === 0) return []
   const units = [...new Set(plans.map(({unitId}) => unitId))]

@@ -8,15 +8,15 @@ import {
   submitForApproval,
 } from '#services/approvals'
 import {listAuditableAgencies} from '../../agencies.ts'
-import {changesAfterDecision} from '../../approval.ts'
-import {planItemsRemedy} from '../../set-up.ts'
+import {buildApprovalOutcomeColumns} from '../../approval.ts'
+import {buildFixPlanItemsHint} from '../../set-up.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
-import {auditUnits, visibleAuditors} from '../auditor/auditor.store.ts'
+import {listOpenAuditUnits, visibleAuditors} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {freezeRiskAssessment, unfreezeRiskAssessment} from '../risk/risk-freeze.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
 import {validateAuditableAgency} from '../universe/auditable-choice.ts'
-import type {PlanFoundation, PlanItemInput, PlanItemValues} from './annual-audit-plan.fields.ts'
+import type {PlanBasisAndCapacityInput, PlanItemInput, PlanItemValues} from './annual-audit-plan.fields.ts'
 import {
   annualAuditPlans,
   annualPlanEditions,
@@ -24,11 +24,11 @@ import {
   supersedePlanEditions,
 } from './annual-audit-plan.store.ts'
 import {carryOverPath, planMatter, planPath} from './annual-audit-plan.ts'
-import {listDroppedAudits, listUnfinishedAudits, planDrops} from './carry-over.store.ts'
+import {droppedAuditRecords, listDroppedAudits, listUnfinishedAudits} from './carry-over.store.ts'
 import {
   annualPlanItems,
-  deleteOmission,
-  insertOmissions,
+  deletePlanOmission,
+  insertPlanOmissions,
   listPlanEditionItems,
   listPlanOmissions,
 } from './plan-item.store.ts'
@@ -38,7 +38,7 @@ import {
   hasStayingAuditor,
   parsePlanItemLists,
   validatePlanStaffing,
-  withHeadcount,
+  withCurrentAuditorCount,
 } from './plan-staff.store.ts'
 
 /**
@@ -55,7 +55,7 @@ const undecided = {state: 'draft', approvedOn: null, approvedBy: null, decisionI
  * @throws Refusal invalid at `year`: the year already has a plan
  */
 export async function createAnnualPlan(tx: Tx, unitId: string, year: number): Promise<string> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'AnnualAuditPlan', {unitId})
   const plan = {unitId, provinceId: unit.provinceId, fiscalYear: year}
@@ -98,7 +98,11 @@ export async function lockDraftAnnualPlan(
  * available days are calculated.
  * @throws Refusal invalid at `longTermPlanId`; conflict
  */
-export async function savePlanFoundation(tx: Tx, planId: string, {version, ...input}: PlanFoundation): Promise<void> {
+export async function savePlanBasisAndCapacity(
+  tx: Tx,
+  planId: string,
+  {version, ...input}: PlanBasisAndCapacityInput,
+): Promise<void> {
   const {plan, edition} = await lockDraftAnnualPlan(tx, planId)
   assertUnchanged(edition, version)
   const known = await listLongTermPlansCoveringYear(tx.db, plan.unitId, plan.fiscalYear)
@@ -109,7 +113,12 @@ export async function savePlanFoundation(tx: Tx, planId: string, {version, ...in
   const changes = edition.number === 1 ? input : {...input, ...noEarlierApproval}
   // Compares with the headcount that the form showed, so that the audit trail records the number of auditors only if
   // the user changed it.
-  await annualPlanEditions.change(tx, await withHeadcount(tx.db, plan, edition), changes, 'foundation-settled')
+  await annualPlanEditions.change(
+    tx,
+    await withCurrentAuditorCount(tx.db, plan, edition),
+    changes,
+    'foundation-settled',
+  )
 }
 
 /**
@@ -117,10 +126,15 @@ export async function savePlanFoundation(tx: Tx, planId: string, {version, ...in
  * @throws Refusal conflict: the plan has no items, names closed agencies or departing auditors, or treats a finished
  * audit as unfinished
  */
-export async function proposePlan(tx: Tx, deps: Deps, planId: string, input: ApprovalRouting): Promise<string> {
+export async function submitAnnualPlanForApproval(
+  tx: Tx,
+  deps: Deps,
+  planId: string,
+  input: ApprovalRouting,
+): Promise<string> {
   const {plan, edition} = await lockDraftAnnualPlan(tx, planId, 'propose')
   const planned = await listPlanEditionItems(tx.db, edition.id)
-  if (planned.length === 0) throw conflict('audit.problem.noItems', planItemsRemedy(planPath(planId)))
+  if (planned.length === 0) throw conflict('audit.problem.noItems', buildFixPlanItemsHint(planPath(planId)))
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
   if (
     (await listUnfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, resolveProposalDate(tx, input))).some(
@@ -135,7 +149,7 @@ export async function proposePlan(tx: Tx, deps: Deps, planId: string, input: App
     !edition.earlierOn && (await validatePlanStaffing(tx.db, plan, planned.map(parsePlanItemLists))).length > 0
   if (namesLeaver && (await hasStayingAuditor(tx.db, plan))) throw conflict('auditHandover.items')
   await freezeRiskAssessment(tx, plan)
-  const {auditors} = await withHeadcount(tx.db, plan, edition)
+  const {auditors} = await withCurrentAuditorCount(tx.db, plan, edition)
   const {after} = await annualPlanEditions.update(tx, edition, {state: 'proposed', auditors})
   const decisionId = await submitForApproval(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})
   annualAuditPlans.tell(tx, plan, 'proposed', {after: {...after, edition: edition.number, decisionId}})
@@ -148,7 +162,7 @@ export async function applyAnnualPlanDecision(tx: Tx, planId: string, ended: App
   const [latest] = await listAnnualPlanEditions(tx.db, [planId])
   if (latest?.state !== 'proposed') throw notFound()
   const edition = await annualPlanEditions.locked(tx, latest.id, null)
-  const changes = withEarlierApproval(edition, changesAfterDecision(ended))
+  const changes = withEarlierApproval(edition, buildApprovalOutcomeColumns(ended))
   await annualPlanEditions.update(tx, edition, changes)
   if (changes.state === 'approved') {
     await supersedePlanEditions(tx.db, edition)
@@ -163,7 +177,7 @@ export async function applyAnnualPlanDecision(tx: Tx, planId: string, ended: App
  * Keeps the original approval date and approver of a plan that was approved before the office used Mukda. The new
  * decision only confirms them.
  */
-const withEarlierApproval = (edition: PlanEditionTable, changes: ReturnType<typeof changesAfterDecision>) =>
+const withEarlierApproval = (edition: PlanEditionTable, changes: ReturnType<typeof buildApprovalOutcomeColumns>) =>
   changes.state === 'approved' && edition.earlierOn !== null
     ? {...changes, approvedOn: edition.earlierOn, approvedBy: edition.earlierBy}
     : changes
@@ -186,8 +200,8 @@ export async function draftNextPlanEdition(tx: Tx, planId: string, {reason}: {re
   )
   await annualPlanItems.insertAll(tx, copies)
   for (const {agencyName: _a, agencyClosedOn: _c, ...drop} of await listDroppedAudits(tx.db, from.id))
-    await planDrops.insert(tx, {...drop, editionId})
-  await insertOmissions(
+    await droppedAuditRecords.insert(tx, {...drop, editionId})
+  await insertPlanOmissions(
     tx.db,
     (await listPlanOmissions(tx.db, from.id)).map((each) => ({...each, editionId})),
   )
@@ -267,7 +281,7 @@ export async function addAnnualPlanItem(
   const editionId = draft.edition.id
   const id = newId()
   const position = ((await listPlanEditionItems(tx.db, editionId)).at(-1)?.position ?? 0) + 1
-  if (input.auditableId) await deleteOmission(tx.db, editionId, input.auditableId)
+  if (input.auditableId) await deletePlanOmission(tx.db, editionId, input.auditableId)
   const row = {editionId, lineageId: id, position, ...toItemColumns(input)}
   return annualPlanItems.add(tx, row, 'item-added', planEventTarget(draft), id)
 }
@@ -276,7 +290,7 @@ export async function changeAnnualPlanItem(tx: Tx, planId: string, itemId: strin
   const draft = await lockDraftAnnualPlan(tx, planId)
   const item = await annualPlanItems.locked(tx, itemId, version, {editionId: draft.edition.id})
   await validatePlanItem(tx, draft, input, item)
-  if (input.auditableId) await deleteOmission(tx.db, draft.edition.id, input.auditableId)
+  if (input.auditableId) await deletePlanOmission(tx.db, draft.edition.id, input.auditableId)
   await annualPlanItems.change(tx, item, toItemColumns(input), 'item-changed', planEventTarget(draft))
 }
 
@@ -293,7 +307,7 @@ export async function recordPlanOmission(tx: Tx, planId: string, auditableId: st
   if (!auditable || auditable.unitId !== plan.unitId || auditable.fiscalYear !== plan.fiscalYear) throw notFound()
   if ((await listPlanEditionItems(tx.db, edition.id)).some((item) => item.auditableId === auditableId))
     throw conflict('audit.problem.inPlan')
-  await deleteOmission(tx.db, edition.id, auditableId)
-  await insertOmissions(tx.db, [{editionId: edition.id, auditableId, reason}])
+  await deletePlanOmission(tx.db, edition.id, auditableId)
+  await insertPlanOmissions(tx.db, [{editionId: edition.id, auditableId, reason}])
   annualAuditPlans.tell(tx, plan, 'left-out', {after: {auditableId}, reason})
 }

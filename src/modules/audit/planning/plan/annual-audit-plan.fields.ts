@@ -1,7 +1,7 @@
 // The form fields of an annual plan's basis and capacity (its foundation), and of its items.
 
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalTickedValues, problemAt} from '#web/fields'
+import {buildFieldError, optionalTickedValues} from '#web/fields'
 import {approvers} from '../../approver.ts'
 import {auditKinds} from '../../audit-kind.ts'
 import {fiscalMonths} from './annual-audit-plan.ts'
@@ -9,7 +9,7 @@ import {fiscalMonths} from './annual-audit-plan.ts'
 const foundation = 'audit.planForm.foundation'
 
 /** The fields of a plan's basis and capacity. Leave, training and other days are working days per auditor. */
-export const planFoundationFields = {
+export const planBasisAndCapacityFields = {
   foundation: field.textarea(8000, {
     label: `${foundation}.text`,
     help: `${foundation}.textHelp`,
@@ -32,13 +32,13 @@ export const planFoundationFields = {
   earlierBy: field.select(approvers, 'audit.approver', {label: `${foundation}.earlierBy`, optional: true}),
   earlierLetter: field.text(120, {label: `${foundation}.earlierLetter`, optional: true}),
 }
-export type PlanFoundation = VersionedInput<typeof planFoundationFields>
+export type PlanBasisAndCapacityInput = VersionedInput<typeof planBasisAndCapacityFields>
 
 /** Validates that the date, approver and letter of an earlier approval are either all entered or all empty. */
-export function validateEarlierApproval(input: Partial<PlanFoundation>) {
+export function validateEarlierApproval(input: Partial<PlanBasisAndCapacityInput>) {
   const names = ['earlierOn', 'earlierBy', 'earlierLetter'] as const
   if (names.every((name) => input[name] == null)) return []
-  return names.filter((name) => input[name] === null).map((name) => problemAt(name, 'form.required'))
+  return names.filter((name) => input[name] === null).map((name) => buildFieldError(name, 'form.required'))
 }
 
 const someTicked = (message: string) =>
@@ -61,7 +61,7 @@ export const annualPlanItemFields = {
   kind: field.select(auditKinds, 'audit.kind', {label: `${item}.kind`}),
   objective: field.textarea(4000, {label: `${item}.objective`, rows: 3}),
   why: field.textarea(4000, {label: `${item}.why`, help: `${item}.whyHelp`, optional: true, rows: 3}),
-  months: field.parsedBy(
+  months: field.withSchema(
     field.checkboxes(monthValues, 'audit.month', {label: `${item}.months`, width: 'short'}),
     months,
   ),
@@ -78,6 +78,6 @@ export type PlanItemInput = VersionedInput<typeof annualPlanItemFields>
 
 /** Validates that a specially ordered audit states both who ordered it and the order's letter number. */
 export function validateAuditOrder({orderedBy, orderLetter, orderedOn}: Partial<PlanItemValues>) {
-  if (orderedBy && orderLetter === null) return [problemAt('orderLetter', 'audit.problem.letter')]
-  return orderedBy === null && (orderLetter || orderedOn) ? [problemAt('orderedBy', 'audit.problem.orderer')] : []
+  if (orderedBy && orderLetter === null) return [buildFieldError('orderLetter', 'audit.problem.letter')]
+  return orderedBy === null && (orderLetter || orderedOn) ? [buildFieldError('orderedBy', 'audit.problem.orderer')] : []
 }

@@ -1,15 +1,15 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {fiscalYearOf, formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {approvalStateTones, draftMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
-import {type ApprovalRef, returnedDraftNotice} from '../../paper-refs.ts'
+import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../../tables.ts'
-import {riskPath, unscoredAreasWarning} from '../risk/risk-assessment.ts'
+import {formatUnscoredAreasWarning, riskPath} from '../risk/risk-assessment.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath} from '../universe/auditable.ts'
 import {listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
@@ -114,7 +114,7 @@ export type AnnualPlanPageData = {
      */
     fates: ReadonlyMap<string, CarryOverOutcome>
     unfinished: UnfinishedAudit[]
-    papers: ApprovalRef[]
+    papers: ApprovalRequestSummary[]
     panels: Panel[]
   } | null
   history: RecordTimeline
@@ -175,7 +175,7 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
           current: each.id === edition.id,
         }))
       : [],
-    returned: inner ? returnedDraftNotice(inner.papers, edition.state === 'draft', t) : null,
+    returned: inner ? buildReturnedDraftNotice(inner.papers, edition.state === 'draft', t) : null,
     papers: inner
       ? inner.papers.map((approvalRequest) => ({
           ...approvalRequest,
@@ -183,7 +183,7 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
         }))
       : [],
     panels: inner ? inner.panels : [],
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -237,7 +237,9 @@ function buildFoundationSection(
         assessedOn ? formatDay(assessedOn, lang, 'long') : t('audit.plan.riskNotConcluded'),
         {
           href: `${riskPath}?year=${plan.fiscalYear}`,
-          note: [assessment?.completedByName, unscoredAreasWarning(assessment, t)].filter(Boolean).join(' · ') || null,
+          note:
+            [assessment?.completedByName, formatUnscoredAreasWarning(assessment, t)].filter(Boolean).join(' · ') ||
+            null,
         },
       ),
       fact(
@@ -308,7 +310,7 @@ export function buildPlanWarningNotice(
     [items.some(({agencyClosedOn}) => agencyClosedOn) && t('audit.problem.closedAgencies'), `${path}#items`],
     [capacity.tone === 'danger' && t('audit.against.capacity', {sentence: capacity.sentence}), `${path}#capacity`],
     [!inner?.assessment?.completedOn && t('audit.against.notConcluded'), risk],
-    [unscoredAreasWarning(inner?.assessment, t), risk],
+    [formatUnscoredAreasWarning(inner?.assessment, t), risk],
     [unexplained > 0 && t('audit.against.leftOut', {count: unexplained}), `${path}#left-out`],
     [inner?.longTermThere && !inner.longTerm && t('audit.plan.longTermNotCited'), `${path}#foundation`],
     [undecidedText(unfinished, t), carryOver],

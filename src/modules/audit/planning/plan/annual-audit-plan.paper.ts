@@ -6,16 +6,16 @@ import {pluckIds, readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  createNameFreezer,
+  assessDutyWaiverConflictOfInterest,
+  assessPlanApprovalConflictOfInterest,
+  createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
-  dutyReliefStake,
   headingBlock,
   numericCell,
-  planAmendmentStake,
   textBlock,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearStart, formatBaht, formatDay} from '#thai'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
@@ -23,21 +23,21 @@ import {cancelDroppedEngagements} from '../../fieldwork/engagement/step.actions.
 import {reopenPlan} from '../../from-paper/decision-withdrawal.actions.ts'
 import {defineAuditMemorandum} from '../../memorandum.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
-import {auditorNames, auditUnitNames} from '../auditor/auditor.store.ts'
+import {loadAuditorNames, loadAuditUnitNames} from '../auditor/auditor.store.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
-import {formatRisk, unscoredAreasWarning} from '../risk/risk-assessment.ts'
-import {applyAnnualPlanDecision, proposePlan} from './annual-audit-plan.actions.ts'
+import {formatRisk, formatUnscoredAreasWarning} from '../risk/risk-assessment.ts'
+import {applyAnnualPlanDecision, submitAnnualPlanForApproval} from './annual-audit-plan.actions.ts'
 import {annualAuditPlans, listAnnualPlanEditions, planById} from './annual-audit-plan.store.ts'
 import {calculatePlanCapacity, planMatter, planPath} from './annual-audit-plan.ts'
 import {
   type DroppedAuditRow,
+  formatUnfinishedAuditName,
   listDroppedAudits,
   listUnfinishedAudits,
   type UnfinishedAudit,
-  unfinishedAuditName,
 } from './carry-over.store.ts'
 import {listOmittedHighRisks, listPlanEditionItems, type OmittedHighRisk, type PlanItemRow} from './plan-item.store.ts'
-import {listDepartingAuditors, parsePlanItemLists, withHeadcount} from './plan-staff.store.ts'
+import {listDepartingAuditors, parsePlanItemLists, withCurrentAuditorCount} from './plan-staff.store.ts'
 import {loadPlanningBasis} from './planning-basis.store.ts'
 import {countFiscalYearWorkingDays} from './working-days.ts'
 
@@ -66,10 +66,11 @@ export const planApproval: ApprovalKind = {
     const [latest, ...earlier] = await listAnnualPlanEditions(typing.db, [id])
     // The plan is recorded as approved before the office used Mukda, with no signer's name or scan as evidence. Signing
     // this request therefore also confirms that earlier approval.
-    if (latest?.earlierOn) return dutyReliefStake(typing)
+    if (latest?.earlierOn) return assessDutyWaiverConflictOfInterest(typing)
     // Dropping an unfinished audit counts as amending the earlier plan that contained it.
-    if (latest && (await listDroppedAudits(typing.db, latest.id)).length > 0) return dutyReliefStake(typing)
-    return planAmendmentStake(
+    if (latest && (await listDroppedAudits(typing.db, latest.id)).length > 0)
+      return assessDutyWaiverConflictOfInterest(typing)
+    return assessPlanApprovalConflictOfInterest(
       typing,
       {subject: 'AnnualAuditPlan', table: 'annualAuditPlan', id},
       earlier.some(({approvedOn}) => approvedOn !== null),
@@ -80,10 +81,12 @@ export const planApproval: ApprovalKind = {
     return (plan ? await listUnfinishedForPlan(db, plan) : []).flatMap((audit) => {
       const day =
         audit.outdatedOn ?? (names?.[contraryKey]?.includes(audit.id) ? null : findContradictingStepDate(audit))
-      return day && day <= on ? [{key: 'carryOver.overtaken', values: {what: unfinishedAuditName(audit), day}}] : []
+      return day && day <= on
+        ? [{key: 'carryOver.overtaken', values: {what: formatUnfinishedAuditName(audit), day}}]
+        : []
     })
   },
-  propose: proposePlan,
+  propose: submitAnnualPlanForApproval,
   async ended(tx, id, ended) {
     await applyAnnualPlanDecision(tx, id, ended)
     const [latest] = await listAnnualPlanEditions(tx.db, [id])
@@ -134,7 +137,7 @@ const listUnfinishedForPlan = (db: Reader, {unitId, fiscalYear}: AnnualAuditPlan
 
 function undecidedText(unfinished: UnfinishedAudit[]): string {
   const all = unfinished.flatMap((audit) =>
-    audit.isDecided ? [] : `${unfinishedAuditName(audit)} (${audit.agencyName})`,
+    audit.isDecided ? [] : `${formatUnfinishedAuditName(audit)} (${audit.agencyName})`,
   )
   const list = `${all.length > maxUndecided ? 'เช่น' : 'ได้แก่'} ${all.slice(0, maxUndecided).join(', ')}`
   return all.length === 0 ? '' : `ณ วันที่เสนอแผน มีงานที่ยังไม่ได้รายงานผล ${all.length} เรื่อง ${list}`
@@ -158,8 +161,8 @@ async function buildPlanRequest(
   const plan = await planById(db, planId)
   const [edition] = await listAnnualPlanEditions(db, [planId])
   if (!edition || !plan) return null
-  const {say, usedNames} = createNameFreezer(frozen)
-  const unitName = say(plan.unitId, (await auditUnitNames(db, [plan.unitId])).get(plan.unitId) ?? '')
+  const {say, usedNames} = createSubmittedNameLookup(frozen)
+  const unitName = say(plan.unitId, (await loadAuditUnitNames(db, [plan.unitId])).get(plan.unitId) ?? '')
   const items = (await listPlanEditionItems(db, edition.id)).map((item) => ({
     ...item,
     agencyName: say(item.agencyId, item.agencyName),
@@ -178,14 +181,14 @@ async function buildPlanRequest(
     unitName,
     title: `${edition.earlierOn ? 'ขอบันทึกการอนุมัติ' : 'ขออนุมัติ'}แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}`,
     amount: items.reduce((sum, {budget}) => sum + budget, edition.reserveBudget),
-    ...shippedBody({
+    ...buildBodyFromStandardWording({
       kind: planMatter,
       unitId: plan.unitId,
       shipped,
       required: {
         ปีงบประมาณ: String(year),
         ฉบับแก้ไข: more.trim(),
-        รายละเอียดของแผน: await buildPlanBlocks(db, plan, await withHeadcount(db, plan, edition), items, {
+        รายละเอียดของแผน: await buildPlanBlocks(db, plan, await withCurrentAuditorCount(db, plan, edition), items, {
           say,
           isCopy,
           tellsGap: !frozen || gapKey in frozen,
@@ -203,16 +206,20 @@ async function buildPlanBlocks(
   plan: AnnualAuditPlanTable,
   edition: PlanEditionTable,
   items: PlanItemRow[],
-  {say, isCopy, tellsGap}: {say: ReturnType<typeof createNameFreezer>['say']; isCopy: boolean; tellsGap: boolean},
+  {
+    say,
+    isCopy,
+    tellsGap,
+  }: {say: ReturnType<typeof createSubmittedNameLookup>['say']; isCopy: boolean; tellsGap: boolean},
 ): Promise<DocumentBlock[]> {
   const {unitId, fiscalYear: year} = plan
   const assessment = await findRiskAssessment(db, unitId, year)
-  const gap = tellsGap && unscoredAreasWarning(assessment, t)
+  const gap = tellsGap && formatUnscoredAreasWarning(assessment, t)
   const basis = await loadPlanningBasis(db, unitId, year)
   const {days} = countFiscalYearWorkingDays(year, await holidayCalendar(db))
   const capacity = calculatePlanCapacity(edition, items, days)
   const people = [...new Set(items.flatMap(({auditors}) => readJson(auditors)))]
-  const called = people.length > 0 ? await auditorNames(db, people) : new Map<string, string>()
+  const called = people.length > 0 ? await loadAuditorNames(db, people) : new Map<string, string>()
   const leavers =
     isCopy || edition.earlierOn ? [] : await listDepartingAuditors(db, plan, items.map(parsePlanItemLists))
   for (const {id, name, lastDay} of leavers.filter((each) => each.items.length > 0))

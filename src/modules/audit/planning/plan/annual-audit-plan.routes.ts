@@ -3,7 +3,7 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound, readJson} from '#lib'
 import {withTextCorrection} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
+import {createSignerSuggestions} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
 import {
@@ -18,35 +18,35 @@ import {
   translatorFor,
 } from '#web'
 import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
-import {checkPublication, paperApprovalPageText, planPaperFields} from '../../from-paper/approval.fields.ts'
+import {checkPublication, paperApprovalPageText, planApprovedOnPaperFields} from '../../from-paper/approval.fields.ts'
 import {annualPlanTextCorrection, assertPlanHasItems, recordPlanApproval} from '../../from-paper/plan.actions.ts'
 import {recordAuditOrderSigner} from '../../from-paper/signer.actions.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
-import {auditProposalForm, returnedDraftNotice} from '../../paper-refs.ts'
-import {requireAuditors} from '../../set-up.ts'
+import {buildAuditApprovalRequestForm, buildReturnedDraftNotice} from '../../paper-refs.ts'
+import {createHasAuditorsCheck} from '../../set-up.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {listYearAuditables, visibleAuditable} from '../universe/auditable.store.ts'
 import {plannableYearSchema} from '../universe/auditable.ts'
-import {auditableAreaWidget, fillFormFromAuditable, validateAuditableAgency} from '../universe/auditable-choice.ts'
+import {buildAuditableAreaSelect, fillFormFromAuditable, validateAuditableAgency} from '../universe/auditable-choice.ts'
 import {
   addAnnualPlanItem,
   changeAnnualPlanItem,
   createAnnualPlan,
   draftNextPlanEdition,
-  proposePlan,
   publishPlan,
   recordPlanOmission,
   removeAnnualPlanItem,
-  savePlanFoundation,
+  savePlanBasisAndCapacity,
+  submitAnnualPlanForApproval,
 } from './annual-audit-plan.actions.ts'
 import {
   annualPlanItemFields,
   type PlanItemValues,
-  planFoundationFields,
+  planBasisAndCapacityFields,
   validateAuditOrder,
   validateEarlierApproval,
 } from './annual-audit-plan.fields.ts'
@@ -62,27 +62,27 @@ import {
   listPlanStaffWarnings,
   parsePlanItemLists,
   validatePlanStaffing,
-  withHeadcount,
+  withCurrentAuditorCount,
 } from './plan-staff.store.ts'
 import {loadAnnualPlanPageData, loadPlanComparison, loadRequestedAnnualPlan} from './read-plan.ts'
 
 /** A plan with its latest edition. */
-export type LoadedPlan = AnnualAuditPlanTable & {edition: PlanEditionTable}
+export type AnnualPlanWithEdition = AnnualAuditPlanTable & {edition: PlanEditionTable}
 
 export const loadAnnualPlan =
   (deps: Deps, action: 'draft' | 'propose') =>
-  async (ctx: Ctx): Promise<LoadedPlan> => {
+  async (ctx: Ctx): Promise<AnnualPlanWithEdition> => {
     const plan = await loadById(deps, annualAuditPlans, action)(ctx)
     const [edition] = await listAnnualPlanEditions(deps.db, [plan.id])
     if (!edition) throw notFound()
     return {...plan, edition}
   }
 
-export function assertAnnualPlanDraft({edition}: LoadedPlan): void {
+export function assertAnnualPlanDraft({edition}: AnnualPlanWithEdition): void {
   if (edition.state !== 'draft') throw conflict('audit.problem.notADraft')
 }
 
-const yearOfPlan = ({fiscalYear}: LoadedPlan) => ({year: fiscalYear})
+const yearOfPlan = ({fiscalYear}: AnnualPlanWithEdition) => ({year: fiscalYear})
 
 const planForms = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
@@ -139,7 +139,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/foundation`,
     load: loadAnnualPlan(deps, 'draft'),
     requireOpen: assertAnnualPlanDraft,
-    fields: planFoundationFields,
+    fields: planBasisAndCapacityFields,
     async widgets(plan, t) {
       const options = (await listLongTermPlansCoveringYear(deps.db, plan.unitId, plan.fiscalYear)).map(
         ({id, fromYear, toYear}) => ({
@@ -151,11 +151,11 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       return {longTermPlanId: {options}, ...(isLater && {earlierOn: null, earlierBy: null, earlierLetter: null})}
     },
     merges: true,
-    values: (plan) => withHeadcount(deps.db, plan, plan.edition),
+    values: (plan) => withCurrentAuditorCount(deps.db, plan, plan.edition),
     version: ({edition}) => edition.version,
     lead: yearOfPlan,
     check: validateEarlierApproval,
-    run: (tx, {id}, input, {version}) => savePlanFoundation(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => savePlanBasisAndCapacity(tx, id, {...input, version}),
     flash: 'audit.said.edited',
     // The correction form hides the approval fields. The date and signer of an approval given on paper are corrected on
     // the separate record of that approval.
@@ -190,9 +190,9 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       assertAnnualPlanDraft(plan)
       return assertPlanHasItems(deps.db, plan.edition)
     },
-    fields: planPaperFields,
+    fields: planApprovedOnPaperFields,
     widgets: async (plan, t, ctx) => ({
-      ...(await offerSigners(deps, `${planMatter}-approved`)(plan, t, ctx)),
+      ...(await createSignerSuggestions(deps, `${planMatter}-approved`)(plan, t, ctx)),
       ...(plan.approvedOn !== null && {riskAssessedOn: null}),
     }),
     version: ({edition}) => edition.version,
@@ -206,7 +206,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/proposal`,
     load: loadAnnualPlan(deps, 'propose'),
     requireOpen: assertAnnualPlanDraft,
-    ...auditProposalForm(planApproval, annualPlanMemoTemplate.name, (plan: LoadedPlan, t) =>
+    ...buildAuditApprovalRequestForm(planApproval, annualPlanMemoTemplate.name, (plan: AnnualPlanWithEdition, t) =>
       t('audit.plan.ofYear', yearOfPlan(plan)),
     ),
     view: 'audit/proposal',
@@ -215,7 +215,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       const details = await loadAnnualPlanPageData(deps, ctx.state.caller, plan, {lang: ctx.state.lang, number: null})
       return {
         ...(await page()),
-        returned: returnedDraftNotice(details.inner?.papers ?? [], edition.state === 'draft', t),
+        returned: buildReturnedDraftNotice(details.inner?.papers ?? [], edition.state === 'draft', t),
         against: buildPlanWarningNotice(
           details,
           await loadPlanItemAreas(deps.db, details.edition.id),
@@ -229,7 +229,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
         panels: details.inner?.panels ?? [],
       }
     },
-    run: (tx, {id}, input) => proposePlan(tx, deps, id, input),
+    run: (tx, {id}, input) => submitAnnualPlanForApproval(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
 }
@@ -269,31 +269,31 @@ const findAuditable = async (ctx: Ctx, {db}: Deps, id: unknown) =>
 
 /** The options shared by the forms that add and edit a plan item. */
 const itemForm = (deps: Deps) => ({
-  requireOpen(plan: LoadedPlan, ctx: Ctx) {
+  requireOpen(plan: AnnualPlanWithEdition, ctx: Ctx) {
     assertAnnualPlanDraft(plan)
-    return requireAuditors(deps)(plan, ctx)
+    return createHasAuditorsCheck(deps)(plan, ctx)
   },
   fields: annualPlanItemFields,
   lead: yearOfPlan,
-  async adapt(_: LoadedPlan, ctx: Ctx) {
+  async adapt(_: AnnualPlanWithEdition, ctx: Ctx) {
     const {body} = ctx.state
     const filled = fillFormFromAuditable(await findAuditable(ctx, deps, body.auditableId), body)
     const filledField = (name: 'what' | 'agencyId') =>
-      field.parsedBy(
+      field.withSchema(
         annualPlanItemFields[name],
         z.preprocess(() => filled[name], annualPlanItemFields[name].schema),
       )
     return {what: filledField('what'), agencyId: filledField('agencyId')}
   },
-  async widgets({unitId, fiscalYear, item}: LoadedPlan & {item?: PlanItemTable}, t: Translate, ctx: Ctx) {
+  async widgets({unitId, fiscalYear, item}: AnnualPlanWithEdition & {item?: PlanItemTable}, t: Translate, ctx: Ctx) {
     const {ability} = ctx.state.caller
     const known = await listAuditableAgencies(deps.db)
     const selected = [ctx.query.thing, item?.auditableId, ctx.state.body.auditableId]
-    const {signer} = await offerSigners(deps, 'audit-ordered', 'orderedOn')({unitId}, t, ctx)
+    const {signer} = await createSignerSuggestions(deps, 'audit-ordered', 'orderedOn')({unitId}, t, ctx)
     return {
       why: item?.carriedFromYear ? {label: 'carryOver.why', help: 'carryOver.help.why'} : {},
       orderedBy: {suggestions: signer?.suggestions ?? []},
-      auditableId: auditableAreaWidget(await listYearAuditables(deps.db, unitId, fiscalYear), selected, known),
+      auditableId: buildAuditableAreaSelect(await listYearAuditables(deps.db, unitId, fiscalYear), selected, known),
       agencyId: {options: agencyOptions(known, item?.agencyId ?? null)},
       auditors: {
         options: (await visibleAuditors(deps.db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
@@ -302,7 +302,7 @@ const itemForm = (deps: Deps) => ({
   },
   // A departing or barred auditor only prompts for confirmation here, because a plan signed on paper may name one.
   // Departing auditors are rejected when the plan is submitted.
-  questions: async (plan: LoadedPlan & {item?: {lineageId: string}}, input: PlanItemValues) => [
+  questions: async (plan: AnnualPlanWithEdition & {item?: {lineageId: string}}, input: PlanItemValues) => [
     ...(await validatePlanStaffing(deps.db, plan, [input])).map(({message}) => message),
     ...(await listBarredAuditorWarnings(
       deps.db,
@@ -311,7 +311,7 @@ const itemForm = (deps: Deps) => ({
       deps.clock.today(),
     )),
   ],
-  check: async (input: Partial<PlanItemValues>, _: LoadedPlan, ctx: Ctx) => [
+  check: async (input: Partial<PlanItemValues>, _: AnnualPlanWithEdition, ctx: Ctx) => [
     ...validateAuditOrder(input),
     ...validateAuditableAgency(await findAuditable(ctx, deps, input.auditableId), input.agencyId),
   ],

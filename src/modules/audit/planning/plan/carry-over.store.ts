@@ -3,13 +3,13 @@
 // while their edition is in force.
 import {type Reader, translator, withEvents} from '#core'
 import {type Day, fiscalYearStart} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
 import {annualPlanEventOptions, findAnnualPlanByYear, listAnnualPlanEditions} from './annual-audit-plan.store.ts'
 import {type CarryOverOutcome, fiscalYearBeingPlanned} from './annual-audit-plan.ts'
 import {listApprovedPlanItems, listPlanEditionItems} from './plan-item.store.ts'
 
-export const planDrops = withEvents('planDrop', {
+export const droppedAuditRecords = withEvents('planDrop', {
   ...annualPlanEventOptions,
   own: [],
   as: {fromYear: 'fiscalYear'},
@@ -29,7 +29,7 @@ export async function listDroppedAudits(db: Reader, editionId: string) {
     .where('planDrop.editionId', '=', editionId)
     .orderBy('planDrop.id')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 export type DroppedAuditRow = Awaited<ReturnType<typeof listDroppedAudits>>[number]
@@ -97,7 +97,7 @@ export async function listEngagementsByLineage(db: Reader, unitId: string, linea
     )
     .orderBy('engagement.id')
     .execute()
-  return rows.map(withAgency).sort((a, b) => Number(a.state === 'cancelled') - Number(b.state === 'cancelled'))
+  return rows.map(withAgencyName).sort((a, b) => Number(a.state === 'cancelled') - Number(b.state === 'cancelled'))
 }
 
 /**
@@ -149,7 +149,7 @@ export type UnfinishedAudit = Awaited<ReturnType<typeof listUnfinishedAudits>>[n
  * Returns the name under which a plan lists an unfinished audit. An unplanned audit is named by number, because its
  * title may name a suspect and the plan is kept longer than the audit's file.
  */
-export const unfinishedAuditName = ({what, engagement}: UnfinishedAudit): string =>
+export const formatUnfinishedAuditName = ({what, engagement}: UnfinishedAudit): string =>
   engagement?.planItemId === null
     ? translator('th')('carryOver.special', {number: engagement.number, year: engagement.fiscalYear})
     : what

@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} from '#core'
 import {fiscalYearEndSql} from '#modules/personnel'
-import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
+import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {AuditableTable, PlanItemTable} from '../../tables.ts'
 import {auditableLineageId} from '../universe/auditable.ts'
 import {annualPlanEventOptions} from './annual-audit-plan.store.ts'
@@ -33,13 +33,15 @@ export async function listPlanEditionItems(db: Reader, editionId: string): Promi
     .selectAll('planItem')
     .select('auditable.risk')
     .select(
-      agencyColumnsOn(sql`coalesce(edition.earlier_on, edition.approved_on, ${fiscalYearEndSql('plan.fiscalYear')})`),
+      selectAgencyColumnsAsOf(
+        sql`coalesce(edition.earlier_on, edition.approved_on, ${fiscalYearEndSql('plan.fiscalYear')})`,
+      ),
     )
     .where('planItem.editionId', '=', editionId)
     .orderBy('planItem.position')
     .orderBy('planItem.id')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 /** Loads the auditable area of each item of an edition, keyed by item ID. */
@@ -57,14 +59,14 @@ export async function loadPlanItemAreas(db: Reader, editionId: string) {
 export const listPlanOmissions = (db: Reader, editionId: string) =>
   db.selectFrom('planOmission').selectAll().where('editionId', '=', editionId).execute()
 
-export async function insertOmissions(
+export async function insertPlanOmissions(
   db: Writer,
   rows: {editionId: string; auditableId: string; reason: string}[],
 ): Promise<void> {
   await inBatches(rows, async (some) => void (await db.insertInto('planOmission').values(some).execute()))
 }
 
-export const deleteOmission = (db: Writer, editionId: string, auditableId: string) =>
+export const deletePlanOmission = (db: Writer, editionId: string, auditableId: string) =>
   db.deleteFrom('planOmission').where('editionId', '=', editionId).where('auditableId', '=', auditableId).execute()
 
 /**
@@ -102,7 +104,7 @@ export async function listOmittedHighRisks(
       'auditable.agencyId',
       'auditable.risk',
       sql<string | null>`coalesce(plan_omission.reason, ${auditDropReasonSql})`.as('reason'),
-      ...agencyColumnsOn(fiscalYearEndSql('auditable.fiscalYear')),
+      ...selectAgencyColumnsAsOf(fiscalYearEndSql('auditable.fiscalYear')),
     ])
     .where('auditable.unitId', '=', unitId)
     .where('auditable.fiscalYear', '=', year)
@@ -112,7 +114,7 @@ export async function listOmittedHighRisks(
     .orderBy('auditable.risk', 'desc')
     .orderBy('auditable.id')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 export type OmittedHighRisk = Awaited<ReturnType<typeof listOmittedHighRisks>>[number]

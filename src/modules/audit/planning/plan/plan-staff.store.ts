@@ -5,11 +5,11 @@ import {loadRecordEvents, type Reader} from '#core'
 import {type Message, type Problem, pluckIds, readJson} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {loadImpairmentRecords} from '../../fieldwork/team/impairment.store.ts'
 import {findImpairments} from '../../fieldwork/team/impairment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
-import {auditorNames, loadAuditorBatchAsOf, postedAuditors} from '../auditor/auditor.store.ts'
+import {loadAuditorBatchAsOf, loadAuditorNames, selectCurrentAuditors} from '../auditor/auditor.store.ts'
 import {listFiscalYearMonths} from '../schedule/working-time.ts'
 import {listEngagementsByLineage} from './carry-over.store.ts'
 import {listPlanEditionItems} from './plan-item.store.ts'
@@ -40,7 +40,7 @@ export async function listDepartingAuditors<I extends Staffed>(
     const lastDay = lastDayOf(id, unitId)
     return lastDay && lastDay < fiscalYearEnd(fiscalYear) ? [{id, lastDay}] : []
   })
-  const names = leavers.length > 0 ? await auditorNames(db, ids) : null
+  const names = leavers.length > 0 ? await loadAuditorNames(db, ids) : null
   return leavers.map(({id, lastDay}) => ({
     id,
     name: names?.get(id) ?? '',
@@ -53,11 +53,11 @@ export async function listDepartingAuditors<I extends Staffed>(
 
 export const validatePlanStaffing = async (db: Reader, plan: Plan, items: readonly Staffed[]): Promise<Problem[]> =>
   (await listDepartingAuditors(db, plan, items)).flatMap(({items: later, ...who}) =>
-    later.length > 0 ? [problemAt('auditors', 'official.leavesBefore', who)] : [],
+    later.length > 0 ? [buildFieldError('auditors', 'official.leavesBefore', who)] : [],
   )
 
 const listPostedAuditorIds = async (db: Reader, unitId: string) =>
-  pluckIds(await postedAuditors(db).select('official.id').where('official.unitId', '=', unitId).execute())
+  pluckIds(await selectCurrentAuditors(db).select('official.id').where('official.unitId', '=', unitId).execute())
 
 /** Whether at least one auditor stays for the whole year, and can therefore replace those who leave. */
 export async function hasStayingAuditor(db: Reader, {unitId, fiscalYear}: Plan): Promise<boolean> {
@@ -118,7 +118,7 @@ export async function withBarredAuditors(
 export async function listBarredAuditorWarnings(db: Reader, plan: Plan, items: readonly StaffedAudit[], today: Day) {
   const found = await withBarredAuditors(db, plan, items, today)
   const ids = found.flatMap(({barred}) => barred)
-  const names = ids.length > 0 ? await auditorNames(db, ids) : null
+  const names = ids.length > 0 ? await loadAuditorNames(db, ids) : null
   return found.flatMap(({what, barred}) =>
     barred.map((id): Message => ({key: 'auditHandover.barred', values: {what, name: names?.get(id) ?? ''}})),
   )
@@ -141,7 +141,11 @@ export async function countAuditorsForYear(db: Reader, {unitId, fiscalYear}: Pla
  * Returns the plan edition with its number of auditors updated from the personnel register. The number is updated only
  * in the draft of a first edition, and only if no user has entered a different number.
  */
-export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEditionTable): Promise<PlanEditionTable> {
+export async function withCurrentAuditorCount(
+  db: Reader,
+  plan: Plan,
+  edition: PlanEditionTable,
+): Promise<PlanEditionTable> {
   if (edition.state !== 'draft' || edition.number > 1 || edition.earlierOn) return edition
   const auditors = await countAuditorsForYear(db, plan)
   if (auditors === edition.auditors) return edition
@@ -161,7 +165,7 @@ export async function listPlanStaffWarnings(
   today: Day,
 ): Promise<Message[]> {
   if (edition.state !== 'draft' && edition.state !== 'proposed') return []
-  const {auditors} = await withHeadcount(db, plan, edition)
+  const {auditors} = await withCurrentAuditorCount(db, plan, edition)
   const registered = await countAuditorsForYear(db, plan)
   return [
     ...(auditors > registered ? [{key: 'auditHandover.headcount', values: {auditors, registered}}] : []),

@@ -1,15 +1,15 @@
-import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {approverKeys, approvers} from '../../approver.ts'
 import {planPath} from './annual-audit-plan.ts'
 import {listAllAnnualPlanIds, loadAnnualPlanFacts} from './annual-audit-plan-facts.store.ts'
-import {planCarriedOutRule, planResolvingForm, riskAssessmentRule} from './resolving-forms.ts'
+import {findFormToFixAnnualPlanBreach, planCarriedOutRule, riskAssessmentRule} from './resolving-forms.ts'
 
 export const annualAuditPlanSubject: Subject = {
   name: 'annual-audit-plan',
   label: {th: 'แผนการตรวจสอบประจำปี', en: 'annual internal audit plan'},
   facts: {
-    doneOn: occurrenceFacts.doneOn,
+    doneOn: recurringDutyDateFields.doneOn,
     fiscalYear: {type: 'int', label: {th: 'ปีงบประมาณของแผน', en: 'fiscal year of the plan'}},
     fiscalYearStartsOn: {
       type: 'date',
@@ -101,7 +101,7 @@ export const planRuleSubject: RuleSubject = {
       },
     }))
   },
-  mend: planResolvingForm,
+  mend: findFormToFixAnnualPlanBreach,
   touchedBy: {
     hears: [
       'RiskAssessment',

@@ -6,9 +6,9 @@ import {loadTimeline} from '#services/history'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf, type Lang} from '#thai'
 import {type Ctx, idParam, loadRecordPanels} from '#web'
-import {listApprovalRefs} from '../../paper-refs.ts'
+import {listApprovalRequestSummaries} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
-import {auditorNames} from '../auditor/auditor.store.ts'
+import {loadAuditorNames} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear, longTermPlanById} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
@@ -22,7 +22,12 @@ import {
 } from './carry-over.store.ts'
 import {listOmittedHighRisks, listPlanEditionItems, loadPlanItemAreas, type PlanItemRow} from './plan-item.store.ts'
 import type {MatchablePlanItem} from './plan-matching.ts'
-import {listDepartingAuditors, listPlanStaffWarnings, parsePlanItemLists, withHeadcount} from './plan-staff.store.ts'
+import {
+  listDepartingAuditors,
+  listPlanStaffWarnings,
+  parsePlanItemLists,
+  withCurrentAuditorCount,
+} from './plan-staff.store.ts'
 import {loadPlanningBasis} from './planning-basis.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 import {countFiscalYearWorkingDays} from './working-days.ts'
@@ -50,10 +55,10 @@ export async function loadAnnualPlanPageData(
   const basis = await loadPlanningBasis(db, plan.unitId, plan.fiscalYear)
   return {
     plan,
-    edition: await withHeadcount(db, plan, edition),
+    edition: await withCurrentAuditorCount(db, plan, edition),
     editions,
     items,
-    names: people.length > 0 ? await auditorNames(db, people, edition.approvedOn) : new Map(),
+    names: people.length > 0 ? await loadAuditorNames(db, people, edition.approvedOn) : new Map(),
     workingDays: countFiscalYearWorkingDays(plan.fiscalYear, await holidayCalendar(db)),
     basis,
     inner: inspects
@@ -103,7 +108,7 @@ async function loadInternalDetails(
     drops: await listDroppedAudits(db, edition.id),
     fates: await loadCarryOverOutcomes(db, unitId, year + 1),
     unfinished: year < fiscalYearOf(today) ? [] : await listUnfinishedAudits(db, unitId, year, today),
-    papers: await listApprovalRefs(db, 'AnnualAuditPlan', plan.id),
+    papers: await listApprovalRequestSummaries(db, 'AnnualAuditPlan', plan.id),
   }
 }
 
@@ -121,7 +126,7 @@ export async function listAnnualPlanWarnings(deps: Deps, plan: AnnualAuditPlanTa
   })
   const staffed = items.map((item) => ({...item, ...parsePlanItemLists(item)}))
   const objections = buildPlanWarningNotice(
-    {plan, edition: await withHeadcount(db, plan, edition), items, workingDays, inner},
+    {plan, edition: await withCurrentAuditorCount(db, plan, edition), items, workingDays, inner},
     await loadPlanItemAreas(db, edition.id),
     await listDepartingAuditors(db, plan, staffed),
     t,

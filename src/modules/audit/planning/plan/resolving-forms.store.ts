@@ -23,12 +23,12 @@ const planStates = (db: Reader) =>
 
 export const planStateById = (db: Reader, id: string) => planStates(db).where('plan.id', '=', id).executeTakeFirst()
 
-export const planStateOfYear = (db: Reader, unitId: string, fiscalYear: number) =>
+export const findPlanStateByYear = (db: Reader, unitId: string, fiscalYear: number) =>
   planStates(db).where('plan.unitId', '=', unitId).where('plan.fiscalYear', '=', fiscalYear).executeTakeFirst()
 
 export type PlanState = NonNullable<Awaited<ReturnType<typeof planStateById>>>
 
-export const highestUnexplainedRisk = (db: Reader, editionId: string) =>
+export const findRiskiestUnexplainedOmission = (db: Reader, editionId: string) =>
   selectUnexplainedOmissions(db, [editionId])
     .orderBy('auditable.risk', 'desc')
     .orderBy('auditable.id')

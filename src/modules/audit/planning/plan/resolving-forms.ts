@@ -1,21 +1,21 @@
 // Finds the form in which a user can fix a breach of a compliance rule about an annual audit plan.
 
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
-import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
 import {fiscalYearEnd} from '#thai'
 import {engagementPath, engagementsPath, isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
 import {riskGridPath, riskPath, riskYearPath} from '../risk/risk-assessment.ts'
-import {risksAssessedActName} from '../risk/risk-freeze.ts'
+import {riskAssessmentOnPaperKey} from '../risk/risk-freeze.ts'
 import {universePath} from '../universe/auditable.ts'
 import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
 import {
-  highestUnexplainedRisk,
+  findPlanStateByYear,
+  findRiskiestUnexplainedOmission,
   listEditionEngagements,
   type PlanState,
   planStateById,
-  planStateOfYear,
 } from './resolving-forms.store.ts'
 
 export const planCarriedOutRule = 'comptroller-general/annual-plan-carried-out'
@@ -24,17 +24,17 @@ export const riskAssessmentRule = 'comptroller-general/annual-plan-from-risk-ass
 const subject = 'AnnualAuditPlan'
 
 /** Restricts a form to the chief audit executive. A form returned as a plain path is offered to every auditor. */
-const forChiefAuditor = (href: string, {caller, unitId}: ResolvingFormContext): ResolvingForm => ({
+const forChiefAuditor = (href: string, {caller, unitId}: FormToFixBreachContext): FormToFixBreach => ({
   href,
   isAllowed: can(caller.ability, 'propose', subject, {unitId}),
   role: 'chief-auditor',
 })
 
-export async function planResolvingForm(
+export async function findFormToFixAnnualPlanBreach(
   id: string,
   fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, ruleId} = context
   const path = planPath(id)
   const plan = await planStateById(deps.db, id)
@@ -47,7 +47,8 @@ export async function planResolvingForm(
     return assessmentForm(plan, context)
   if (plan.state !== 'draft') return nextApprovalStep(plan, context)
   if (fact === 'longTermPlanCited') return `${path}/foundation`
-  const omitted = fact === 'highRiskLeftOutWithoutReason' && (await highestUnexplainedRisk(deps.db, plan.editionId))
+  const omitted =
+    fact === 'highRiskLeftOutWithoutReason' && (await findRiskiestUnexplainedOmission(deps.db, plan.editionId))
   return omitted ? `${path}/omissions/${omitted.id}` : nextApprovalStep(plan, context)
 }
 
@@ -55,31 +56,34 @@ export async function planResolvingForm(
  * Finds the form that leads towards meeting the rule that each year's audit plan must be approved. If the year has no
  * plan yet, this is the form that creates one.
  */
-export async function planApprovalForm(fiscalYear: number, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFormToFixPlanApprovalBreach(
+  fiscalYear: number,
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, unitId, isPast} = context
-  const plan = await planStateOfYear(deps.db, unitId ?? '', fiscalYear)
+  const plan = await findPlanStateByYear(deps.db, unitId ?? '', fiscalYear)
   if (!plan) return `${plansPath}/new?year=${fiscalYear}`
   if (!isPast) return nextApprovalStep(plan, context)
   const correction = await findPaperEntryFormPath(deps.db, {subject, id: plan.id}, `${planMatter}-approved`)
-  return correction ? forChiefAuditor(correction, context) : findSignatureCorrection(subject, plan.id, context)
+  return correction ? forChiefAuditor(correction, context) : findFormToCorrectSignature(subject, plan.id, context)
 }
 
 async function nextApprovalStep(
   {id, state, hasItems}: PlanState,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const path = planPath(id)
   if (state === 'draft') return hasItems ? forChiefAuditor(`${path}/proposal`, context) : `${path}/items/new`
   if (state !== 'proposed') return `${path}/editions/new`
   return findSignatureForm(subject, id, context)
 }
 
-async function assessmentForm(plan: PlanState, context: ResolvingFormContext): Promise<ResolvingForm> {
+async function assessmentForm(plan: PlanState, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {id, fiscalYear, things, assessed} = plan
   const year = `?year=${fiscalYear}`
   const correction =
     context.ruleId === riskAssessmentRule &&
-    (await findPaperEntryFormPath(context.deps.db, {subject, id}, risksAssessedActName))
+    (await findPaperEntryFormPath(context.deps.db, {subject, id}, riskAssessmentOnPaperKey))
   if (correction) return forChiefAuditor(correction, context)
   if (plan.frozenAt)
     return plan.state === 'proposed'
@@ -105,7 +109,7 @@ const nextAuditSteps: Record<string, string> = {
  */
 async function auditForm(
   {editionId, fiscalYear}: PlanState,
-  {deps, isPast}: ResolvingFormContext,
+  {deps, isPast}: FormToFixBreachContext,
 ): Promise<string | null> {
   const audits = await listEditionEngagements(deps.db, editionId)
   if (isPast) {

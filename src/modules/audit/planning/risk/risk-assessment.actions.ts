@@ -2,23 +2,28 @@ import {can, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, orNotFound, type Problem, pluckIds} from '#lib'
 import type {RequestState} from '#web'
 import {emptyAuditYear, listAuditYears, recountAuditYear} from '../../audit-year.store.ts'
-import {universeRemedy} from '../../set-up.ts'
+import {buildFixAuditUniverseHint} from '../../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
-import {auditUnits} from '../auditor/auditor.store.ts'
+import {listOpenAuditUnits} from '../auditor/auditor.store.ts'
 import {findAnnualPlanByYear, listAnnualPlanEditions} from '../plan/annual-audit-plan.store.ts'
 import {listPlanningBases, loadPlanningBasis, planningBases} from '../plan/planning-basis.store.ts'
 import {calculateRiskScore, type PlanningBasis, riskFactorKeys} from '../plan/planning-basis.ts'
 import {requireEditableUniverseYear} from '../universe/auditable.actions.ts'
-import {auditables, filterYearAuditableIds, listYearAuditables, recalculateRemit} from '../universe/auditable.store.ts'
+import {
+  auditables,
+  filterYearAuditableIds,
+  listYearAuditables,
+  recalculateAreasWithinRemit,
+} from '../universe/auditable.store.ts'
 import type {PlanningBasisInput, RiskScoresInput} from './risk-assessment.fields.ts'
 import {
   insertRiskAssessment,
-  listRiskOpinions,
+  listAuditorRiskScores,
   loadRiskOpinionsByArea,
   loadYearRiskOpinions,
   lockRiskAssessment,
   riskAssessments,
-  upsertRiskOpinion,
+  upsertAuditorRiskScores,
 } from './risk-assessment.store.ts'
 import {isRiskAssessmentConcluded, meanRisk, parseRiskScores} from './risk-assessment.ts'
 import {findPaperAssessmentDate, freezeRiskAssessment} from './risk-freeze.ts'
@@ -45,7 +50,7 @@ async function reweighYears(
       throw invalidField('fromYear', 'audit.problem.scoredAlready')
     for (const [id, opinions] of await loadYearRiskOpinions(tx.db, unitId, fiscalYear)) {
       const reweighed = opinions.map((each) => ({...each, risk: calculateRiskScore(parseRiskScores(each), basis)}))
-      for (const opinion of reweighed) await upsertRiskOpinion(tx.db, opinion)
+      for (const opinion of reweighed) await upsertAuditorRiskScores(tx.db, opinion)
       const row = await auditables.locked(tx, id, null)
       const risk = meanRisk(reweighed.map((each) => each.risk))
       if (risk === row.risk) continue
@@ -98,9 +103,9 @@ async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, inp
     evidence,
     givenAt: tx.now,
   }
-  const before = (await listRiskOpinions(tx.db, auditableId)).find((each) => each.accountId === accountId)
-  await upsertRiskOpinion(tx.db, opinion)
-  const all = await listRiskOpinions(tx.db, auditableId)
+  const before = (await listAuditorRiskScores(tx.db, auditableId)).find((each) => each.accountId === accountId)
+  await upsertAuditorRiskScores(tx.db, opinion)
+  const all = await listAuditorRiskScores(tx.db, auditableId)
   const risk = meanRisk(all.map((each) => each.risk))
   await auditables.change(
     tx,
@@ -116,7 +121,7 @@ async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, inp
 }
 
 async function lockOrCreateAssessment(tx: Tx, unitId: string, year: number): Promise<RiskAssessmentTable> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('conclude', 'RiskAssessment', {unitId})
   const known = await lockRiskAssessment(tx.db, unitId, year)
@@ -138,7 +143,7 @@ export async function concludeRiskAssessment(
 ) {
   const row = await lockOrCreateAssessment(tx, unitId, year)
   if (isRiskAssessmentConcluded(row)) throw conflict('audit.problem.concluded')
-  if (row.things === 0) throw conflict('risk.problem.empty', universeRemedy(year))
+  if (row.things === 0) throw conflict('risk.problem.empty', buildFixAuditUniverseHint(year))
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
   if (assessedOn && assessedOn > tx.today) throw invalidField('assessedOn', 'audit.problem.notYet')
   // Unless the user enters a date, an assessment that was finalised before, in Mukda or on paper, keeps its original
@@ -185,7 +190,7 @@ export async function beginRiskCorrection(tx: Tx, unitId: string, {year, reason}
  * @throws Refusal invalid at `fromYear`: the risk scores of that year or a later one cannot be recalculated
  */
 export async function setPlanningBasis(tx: Tx, unitId: string, input: PlanningBasisInput): Promise<void> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('settle', 'PlanningBasis', {unitId})
   const {fromYear, scale, highFrom, sources, reason} = input
@@ -204,7 +209,7 @@ export async function setPlanningBasis(tx: Tx, unitId: string, input: PlanningBa
   }
   const weights = Object.fromEntries(factors.map(({key, weight}) => [key, weight / 100]))
   await planningBases.add(tx, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
-  await recalculateRemit(tx.db, unitId, years, sources)
+  await recalculateAreasWithinRemit(tx.db, unitId, years, sources)
 }
 
 /**

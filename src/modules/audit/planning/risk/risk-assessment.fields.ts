@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
-import {problemAt, requiredText} from '#web/fields'
+import {buildFieldError, requiredText} from '#web/fields'
 import {
   budgetSources,
   type PlanningBasis,
@@ -73,9 +73,9 @@ export function validatePlanningBasis(input: Partial<PlanningBasisInput>) {
   const weights = riskFactorKeys.map((key) => input[key])
   const sum = weights.reduce<number>((total, weight) => total + (weight ?? 0), 0)
   if (weights.every((weight) => weight !== undefined) && sum !== 100)
-    problems.push(problemAt('knowledge', 'audit.problem.weights', {sum: (sum / 100).toFixed(2)}))
+    problems.push(buildFieldError('knowledge', 'audit.problem.weights', {sum: (sum / 100).toFixed(2)}))
   const {highFrom, scale} = input
   if (highFrom !== undefined && scale !== undefined && (highFrom < 100 || highFrom > Number(scale) * 100))
-    problems.push(problemAt('highFrom', 'audit.problem.highFrom'))
+    problems.push(buildFieldError('highFrom', 'audit.problem.highFrom'))
   return problems
 }

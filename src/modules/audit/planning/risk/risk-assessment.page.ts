@@ -8,9 +8,9 @@ import {classifyRiskScore, type PlanningBasis} from '../plan/planning-basis.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditableKinds, auditablePath, universePath, universeYearPath} from '../universe/auditable.ts'
 import {type RankedAuditable, universePageSize} from '../universe/auditable-list.store.ts'
-import {yearLinks} from '../universe/universe.page.ts'
+import {buildFiscalYearTabs} from '../universe/universe.page.ts'
 import type {RiskHeatMapCell} from './risk-assessment.store.ts'
-import {formatRisk, riskCarryForwardPath, riskPath, unscoredAreasWarning} from './risk-assessment.ts'
+import {formatRisk, formatUnscoredAreasWarning, riskCarryForwardPath, riskPath} from './risk-assessment.ts'
 import {filteredRiskGridPath} from './risk-grid.ts'
 
 export type RiskPageData = {
@@ -44,7 +44,7 @@ export function riskPage(read: RiskPageData, reader: PageReader) {
     title,
     lead: t('audit.risk.lead', {year, count: assessed, of: areaCount}),
     ...auditTabs('risk', ability, t),
-    years: yearLinks(riskPath, year, read.years),
+    years: buildFiscalYearTabs(riskPath, year, read.years),
     progress: {
       id: 'assessed',
       label: t('audit.risk.progress', {count: assessed, of: areaCount}),
@@ -87,7 +87,7 @@ function formatAssessmentStatus(assessment: RiskAssessmentTable | undefined, t: 
     : t('audit.risk.open')
   return [
     concluded,
-    completedOn && unscoredAreasWarning(assessment, t),
+    completedOn && formatUnscoredAreasWarning(assessment, t),
     frozenAt && t('audit.risk.frozen'),
     correctingSince && t('auditCorrection.risk.since', {day: correctingSince}),
   ]

@@ -9,20 +9,26 @@ import {
   numericCell,
   textBlock,
 } from '#services/approvals'
-import {type DocumentTemplate, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
-import {agencyNamesOn} from '../../agency.store.ts'
+import {loadAgencyNamesAsOf} from '../../agency.store.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
 import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import {classifyRiskScore, type PlanningBasis} from '../plan/planning-basis.ts'
 import {type AuditableRow, listYearAuditablesByRisk} from '../universe/auditable.store.ts'
 import {findRiskAssessment, riskAssessments} from './risk-assessment.store.ts'
-import {formatRisk, isRiskAssessmentConcluded, riskPath, riskYearPath, unscoredAreasWarning} from './risk-assessment.ts'
+import {
+  formatRisk,
+  formatUnscoredAreasWarning,
+  isRiskAssessmentConcluded,
+  riskPath,
+  riskYearPath,
+} from './risk-assessment.ts'
 
 /** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
 
-export const riskMemo: DocumentTemplate = {
+export const riskAssessmentMemoTemplate: DocumentTemplate = {
   name: 'risk-assessment',
   view: 'audit/print',
   async draw(deps, db, id) {
@@ -55,11 +61,11 @@ export async function buildRiskMemo(deps: Deps, db: Reader, unitId: string, year
   const basis = await loadPlanningBasis(db, unitId, year)
   const assessment = await findRiskAssessment(db, unitId, year)
   const rows = await listYearAuditablesByRisk(db, unitId, year)
-  const gap = unscoredAreasWarning(assessment, t)
+  const gap = formatUnscoredAreasWarning(assessment, t)
   const concludedOn = isRiskAssessmentConcluded(assessment) ? assessment?.completedOn : null
   const agencyIds = rows.map(({agencyId}) => agencyId)
-  const agencyNames = concludedOn ? await agencyNamesOn(db, agencyIds, concludedOn) : null
-  const body = shippedBody({
+  const agencyNames = concludedOn ? await loadAgencyNamesAsOf(db, agencyIds, concludedOn) : null
+  const body = buildBodyFromStandardWording({
     kind: 'risk-assessment',
     unitId,
     shipped,

@@ -8,13 +8,13 @@ import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import {listPlanningBases, loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import {type RiskFactorKey, riskLevelThresholds} from '../plan/planning-basis.ts'
-import {hiddenFiscalYearField, hiddenYearInput} from '../universe/auditable.fields.ts'
+import {buildHiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
 import {type AuditableRow, listYearAuditables} from '../universe/auditable.store.ts'
 import {universePath} from '../universe/auditable.ts'
 import {buildAuditableListQuery, rankAuditables, universePageSize} from '../universe/auditable-list.store.ts'
-import {readTrackRecords} from '../universe/track-record.store.ts'
+import {loadAuditHistoryLookup} from '../universe/track-record.store.ts'
 import {formatTrackRecord} from '../universe/track-record.ts'
-import {assertUniverseNotFrozen, auditableForms} from '../universe/universe-forms.ts'
+import {assertUniverseNotFrozen, createAuditableAreaFormGroup} from '../universe/universe-forms.ts'
 import {
   beginRiskCorrection,
   concludeRiskAssessment,
@@ -24,18 +24,18 @@ import {
 } from './risk-assessment.actions.ts'
 import {mapRiskFactors, planningBasisFields, riskScoreFields, validatePlanningBasis} from './risk-assessment.fields.ts'
 import {riskPage} from './risk-assessment.page.ts'
-import {buildRiskMemo, riskMemo} from './risk-assessment.paper.ts'
-import {findRiskAssessment, listRiskOpinions, loadRiskHeatMap} from './risk-assessment.store.ts'
+import {buildRiskMemo, riskAssessmentMemoTemplate} from './risk-assessment.paper.ts'
+import {findRiskAssessment, listAuditorRiskScores, loadRiskHeatMap} from './risk-assessment.store.ts'
 import {
   formatRisk,
+  formatUnscoredAreasWarning,
   isRiskAssessmentConcluded,
   parseRiskScores,
   riskCarryForwardPath,
   riskPath,
   riskYearPath,
-  unscoredAreasWarning,
 } from './risk-assessment.ts'
-import {loadRequestedRiskYear, riskForms, riskPanels} from './risk-forms.ts'
+import {createRiskFormGroup, loadRequestedRiskYear, loadRiskPanels} from './risk-forms.ts'
 import {findPaperAssessmentDate} from './risk-freeze.ts'
 import {filteredRiskGridPath} from './risk-grid.ts'
 import {loadRiskScoringContexts, type RiskScoringContext} from './risk-grounds.store.ts'
@@ -44,7 +44,7 @@ import {loadRiskScoringContexts, type RiskScoringContext} from './risk-grounds.s
 function opinionRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
   const basisOf = (row: AuditableRow) => loadPlanningBasis(db, row.unitId, row.fiscalYear)
-  auditableForms(router, deps)('opinion', {
+  createAuditableAreaFormGroup(router, deps)('opinion', {
     path: `${universePath}/:id/risk`,
     requireOpen: (row) => assertUniverseNotFrozen(deps, row),
     fields: riskScoreFields({scale: 5}),
@@ -57,18 +57,20 @@ function opinionRoutes(router: Routes, deps: Deps): void {
       return mapRiskFactors((key) => ({options: scoreOptions(key, scale, grounds, t)}))
     },
     async values({id}, {state}) {
-      const own = (await listRiskOpinions(db, id)).find(({accountId}) => accountId === state.caller.actor.accountId)
+      const own = (await listAuditorRiskScores(db, id)).find(
+        ({accountId}) => accountId === state.caller.actor.accountId,
+      )
       return own && {...own, ...parseRiskScores(own)}
     },
     async page(row, t) {
       const lead = t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear})
-      const track = formatTrackRecord((await readTrackRecords(db, row.unitId))(row), t)
+      const track = formatTrackRecord((await loadAuditHistoryLookup(db, row.unitId))(row), t)
       return {title: t('audit.risk.scoreTitle'), lead: `${lead} · ${track}`, verb: t('audit.risk.scoreSubmit')}
     },
     view: 'audit/risk/opinion',
     async model({agencyId}, {page}, ctx) {
       const officeId = (await agenciesById(db)).get(agencyId)?.officeId ?? agencyId
-      return {...(await page()), panels: await riskPanels(ctx, deps, 'AuditedAgency', officeId)}
+      return {...(await page()), panels: await loadRiskPanels(ctx, deps, 'AuditedAgency', officeId)}
     },
     run: (tx, {id}, input) => scoreAuditableArea(tx, id, input),
     flash: 'audit.said.scored',
@@ -105,7 +107,7 @@ export function riskRoutes(router: Routes, deps: Deps): void {
 }
 
 function conclusionRoutes(router: Routes, deps: Deps): void {
-  const form = riskForms(router, deps, 'conclude', 'RiskAssessment')
+  const form = createRiskFormGroup(router, deps, 'conclude', 'RiskAssessment')
   form('conclusion', {
     path: `${riskPath}/conclusion`,
     fields: {
@@ -122,7 +124,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       title: t('audit.risk.conclude'),
       lead: t('audit.risk.concludeLead', {year}),
       verb: t('audit.risk.conclude'),
-      hidden: hiddenYearInput(year),
+      hidden: buildHiddenYearInput(year),
     }),
     // If areas are still unscored, the page shows a warning with links to the scoring grid and to the form that carries
     // scores forward.
@@ -130,7 +132,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const assessment = findAuditYearOrEmpty(await listAuditYears(deps.db, unit.id), unit.id, year)
       const title =
-        isRiskAssessmentConcluded(assessment) || assessment.frozenAt ? null : unscoredAreasWarning(assessment, t)
+        isRiskAssessmentConcluded(assessment) || assessment.frozenAt ? null : formatUnscoredAreasWarning(assessment, t)
       const items = [
         {text: t('risk.grid.title'), href: filteredRiskGridPath(year, {show: 'none'})},
         {text: t('risk.carry.title'), href: `${riskCarryForwardPath}?year=${year}`},
@@ -145,7 +147,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     path: `${riskPath}/correction`,
     fields: {...hiddenFiscalYearField, reason: correctionReason},
     lead: ({year}) => ({year}),
-    page: ({year}) => ({hidden: hiddenYearInput(year)}),
+    page: ({year}) => ({hidden: buildHiddenYearInput(year)}),
     run: (tx, {unit}, input) => beginRiskCorrection(tx, unit.id, input),
   })
   form('reopening', {
@@ -161,7 +163,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
 }
 
 function basisRoutes(router: Routes, deps: Deps): void {
-  const form = riskForms(router, deps, 'settle', 'PlanningBasis')
+  const form = createRiskFormGroup(router, deps, 'settle', 'PlanningBasis')
   form('audit.basis', {
     path: `${riskPath}/basis`,
     fields: planningBasisFields,
@@ -210,7 +212,7 @@ async function loadRiskPage(ctx: Ctx, deps: Deps) {
     },
     getPageReader(ctx, deps),
   )
-  return {...model, panels: await riskPanels(ctx, deps, 'RiskAssessment', unit.id)}
+  return {...model, panels: await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id)}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -218,11 +220,16 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const assessment = await findRiskAssessment(deps.db, unit.id, year)
   if (assessment) {
     const since = await loadRecordWarningNotes(ctx, deps, 'RiskAssessment', assessment.id)
-    return showIssuedDocument(ctx, deps, riskMemo, assessment.id, {
+    return showIssuedDocument(ctx, deps, riskAssessmentMemoTemplate, assessment.id, {
       since,
       drafting: !isRiskAssessmentConcluded(assessment),
     })
   }
   // A year without auditable areas has no assessment record, so its memorandum is shown without editable wording.
-  await showDocument(ctx, deps, riskMemo.view, (await buildRiskMemo(deps, deps.db, unit.id, year)).model)
+  await showDocument(
+    ctx,
+    deps,
+    riskAssessmentMemoTemplate.view,
+    (await buildRiskMemo(deps, deps.db, unit.id, year)).model,
+  )
 }

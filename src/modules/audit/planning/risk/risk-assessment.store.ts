@@ -54,7 +54,7 @@ export const lockRiskAssessment = (
 export const insertRiskAssessment = (db: Writer, row: RiskAssessmentTable) =>
   insertOrRefuse(db.insertInto('riskAssessment').values(row), () => conflict('refusal.changed'))
 
-export const listRiskOpinions = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
+export const listAuditorRiskScores = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
   db.selectFrom('riskOpinion').selectAll().where('auditableId', '=', auditableId).orderBy('id').execute()
 
 /** Loads the auditors' scores for these auditable areas, keyed by area ID. */
@@ -82,7 +82,7 @@ export async function loadYearRiskOpinions(
 }
 
 /** Inserts or replaces one auditor's scores for an auditable area. */
-export const upsertRiskOpinion = (db: Writer, row: RiskOpinionTable) => {
+export const upsertAuditorRiskScores = (db: Writer, row: RiskOpinionTable) => {
   const {id: _, ...changes} = row
   return upsert(db, 'riskOpinion', row, ['auditableId', 'accountId'], changes).execute()
 }

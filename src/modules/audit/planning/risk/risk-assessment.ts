@@ -17,7 +17,7 @@ export const parseRiskScores = ({scores}: RiskOpinionTable) => readJson<Record<R
  * finalised assessment can have unscored areas: older versions of Mukda allowed finalising without all scores, and
  * areas can be added later.
  */
-export function unscoredAreasWarning(
+export function formatUnscoredAreasWarning(
   year: Pick<RiskAssessmentTable, 'things' | 'assessed'> | undefined,
   t: Translate,
 ): string | null {

@@ -5,14 +5,14 @@ import {forbidden, notFound} from '#lib'
 import {type Ctx, formGroup, loadRecordPanels, type Routes} from '#web'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
-import {requestedUniverseYear} from '../universe/universe-forms.ts'
+import {getRequestedFiscalYear} from '../universe/universe-forms.ts'
 import {riskYearPath} from './risk-assessment.ts'
 
 export async function loadRequestedRiskYear(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'RiskAssessment')) throw notFound()
   const unit = await requireOwnAuditUnit(deps.db, ability, 'read', 'RiskAssessment')
-  const year = requestedUniverseYear(ctx, deps)
+  const year = getRequestedFiscalYear(ctx, deps)
   return {unit, year, basis: await loadPlanningBasis(deps.db, unit.id, year)}
 }
 
@@ -28,14 +28,14 @@ export async function loadRiskFormYear<S extends Subject>(ctx: Ctx, deps: Deps, 
 }
 
 /** Loads the panels in which other modules show risk information about all agencies or one agency. */
-export const riskPanels = (ctx: Ctx, deps: Deps, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
+export const loadRiskPanels = (ctx: Ctx, deps: Deps, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
   loadRecordPanels(deps, ctx.state.caller, {subject, id}, ctx.state.lang)
 
 /**
  * Builds the group of risk assessment forms that require `action` on `subject`. Each form's name is also its message
  * prefix.
  */
-export const riskForms = <S extends Subject>(router: Routes, deps: Deps, action: Action<S>, subject: S) =>
+export const createRiskFormGroup = <S extends Subject>(router: Routes, deps: Deps, action: Action<S>, subject: S) =>
   formGroup(router, deps, {
     messages: 'audit',
     keyOf: (name) => name,

@@ -22,11 +22,11 @@ export async function unfreezeRiskAssessment(tx: Tx, {unitId, fiscalYear}: UnitY
   if (known?.frozenAt) await riskAssessments.update(tx, known, {frozenAt: null})
 }
 
-export const risksAssessedActName = 'risks-assessed'
+export const riskAssessmentOnPaperKey = 'risks-assessed'
 
 /** Returns the date of the year's risk assessment if it was recorded from paper with the plan, and null otherwise. */
 export async function findPaperAssessmentDate(db: Reader, {unitId, fiscalYear}: UnitYear): Promise<Day | null> {
   const plan = await findAnnualPlanByYear(db, unitId, fiscalYear)
   const entries = plan ? await listPaperEntries(db, {subject: 'AnnualAuditPlan', id: plan.id}) : []
-  return entries.find(({act}) => act === risksAssessedActName)?.doneOn ?? null
+  return entries.find(({act}) => act === riskAssessmentOnPaperKey)?.doneOn ?? null
 }

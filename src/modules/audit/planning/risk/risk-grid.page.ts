@@ -7,7 +7,7 @@ import {type PlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/pl
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath, universePath} from '../universe/auditable.ts'
 import {formatTrackRecord} from '../universe/track-record.ts'
-import {yearLinks} from '../universe/universe.page.ts'
+import {buildFiscalYearTabs} from '../universe/universe.page.ts'
 import {riskChangeBadge} from './risk-assessment.page.ts'
 import {formatRisk, isRiskAssessmentConcluded, parseRiskScores, riskGridPath, riskPath} from './risk-assessment.ts'
 import {
@@ -50,7 +50,7 @@ export function riskGridPage(read: GridPageData, formState: FormState, {ability,
     ...pageHead(t('risk.grid.title'), {label: t('audit.risk.title'), href: `${riskPath}?year=${year}`}),
     lead: t('audit.risk.lead', {year, count: assessed, of: things}),
     year,
-    years: yearLinks(riskGridPath, year, read.years),
+    years: buildFiscalYearTabs(riskGridPath, year, read.years),
     views: riskGridViews
       .filter((show) => show !== 'mine' || edits)
       .map((show) => ({

@@ -1,19 +1,19 @@
 import {can, type Deps} from '#core'
 import {conflict} from '#lib'
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {type Ctx, type FormState, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
 import {requiredTickedIds} from '#web/fields'
 import {agenciesById} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {hiddenFiscalYearField, hiddenYearInput} from '../universe/auditable.fields.ts'
+import {buildHiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
 import {listYearAuditables} from '../universe/auditable.store.ts'
-import {readTrackRecords} from '../universe/track-record.store.ts'
+import {loadAuditHistoryLookup} from '../universe/track-record.store.ts'
 import {formatTrackRecord} from '../universe/track-record.ts'
 import {carryRiskScoresForward, saveRiskGrid} from './risk-assessment.actions.ts'
 import {findRiskAssessment, loadYearRiskOpinions} from './risk-assessment.store.ts'
 import {formatRisk, isRiskAssessmentConcluded, riskCarryForwardPath, riskGridPath} from './risk-assessment.ts'
-import {type loadRequestedRiskYear, loadRiskFormYear, riskForms, riskPanels} from './risk-forms.ts'
+import {createRiskFormGroup, type loadRequestedRiskYear, loadRiskFormYear, loadRiskPanels} from './risk-forms.ts'
 import {riskGridPage} from './risk-grid.page.ts'
 import {
   filteredRiskGridPath,
@@ -60,9 +60,10 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: RequestedYea
     none: ({risk}) => risk === null,
     differs: ({id}) => listDisputedFactors(opinions.get(id) ?? []).length > 0,
   }
-  const searchTerms = filter.q.split(/\s+/).map((word) => searchText(word))
+  const searchTerms = filter.q.split(/\s+/).map((word) => buildNormalisedSearchText(word))
   const matchesSearch = ({name, agencyId}: AuditableTable) =>
-    filter.q === '' || searchTerms.every((word) => searchText(name, agencies.get(agencyId)?.name ?? '').includes(word))
+    filter.q === '' ||
+    searchTerms.every((word) => buildNormalisedSearchText(name, agencies.get(agencyId)?.name ?? '').includes(word))
   const found = things
     .slice(things.findIndex(({id}) => id === filter.after) + 1)
     .filter((thing) => (filter.thing ? thing.id === filter.thing : views[filter.show](thing) && matchesSearch(thing)))
@@ -81,7 +82,7 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: RequestedYea
     agencies,
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
-  const panels = await riskPanels(ctx, deps, 'RiskAssessment', unit.id)
+  const panels = await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id)
   return {...riskGridPage(grid, formState, getPageReader(ctx, deps)), panels}
 }
 
@@ -97,7 +98,7 @@ async function readUnscored({db}: Deps, unitId: string, year: number) {
 }
 
 export function riskCarryRoutes(router: Routes, deps: Deps): void {
-  const form = riskForms(router, deps, 'conclude', 'RiskAssessment')
+  const form = createRiskFormGroup(router, deps, 'conclude', 'RiskAssessment')
   // Caches the unscored areas, so that they load once when the form is shown and not at all when it is submitted.
   const cache = new WeakMap<object, ReturnType<typeof readUnscored>>()
   const unscoredOf = (record: {unit: {id: string}; year: number}) =>
@@ -115,7 +116,7 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
       reason: field.textarea(2000, {label: 'audit.risk.reason', help: 'risk.carry.reasonHelp'}),
     },
     async widgets(record, t) {
-      const trackOf = await readTrackRecords(deps.db, record.unit.id)
+      const trackOf = await loadAuditHistoryLookup(deps.db, record.unit.id)
       const agencies = await agenciesById(deps.db)
       const options = (await unscoredOf(record)).offered.map(({thing, last}) => ({
         value: thing.id,
@@ -130,7 +131,7 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
       const lead = t(offered.length > 0 ? 'risk.carry.lead' : 'risk.carry.none', {year: record.year})
       return {
         lead: never > 0 ? `${lead} ${t('risk.carry.never', {count: never})}` : lead,
-        hidden: hiddenYearInput(record.year),
+        hidden: buildHiddenYearInput(record.year),
       }
     },
     async run(tx, {unit}, input) {

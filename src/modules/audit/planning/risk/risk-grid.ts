@@ -8,7 +8,7 @@ import {idPattern, invalidField, type Problem} from '#lib'
 import {arabicDigits} from '#thai'
 import type {RequestState} from '#web'
 import {withQuery} from '#web'
-import {optionalText, zodProblems} from '#web/fields'
+import {optionalText, zodErrorToFieldErrors} from '#web/fields'
 import type {RiskOpinionTable} from '../../tables.ts'
 import {type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
 import {parseRiskScores, riskGridPath} from './risk-assessment.ts'
@@ -104,7 +104,8 @@ export function parseRiskGrid(
     const typed = Object.fromEntries([...riskFactorKeys, 'reason'].map((key) => [key, body[`${id}.${key}`]]))
     if (was === '' && Object.values(typed).every((text) => String(text ?? '').trim() === '')) continue
     const {data, error} = schema.safeParse(typed)
-    if (error) problems.push(...zodProblems(error).map(({field, message}) => ({field: `${id}.${field}`, message})))
+    if (error)
+      problems.push(...zodErrorToFieldErrors(error).map(({field, message}) => ({field: `${id}.${field}`, message})))
     else if (hashScores(data) !== was) rows.push({id, was, mark: hashScores(data), payload: data})
   }
   return {rows, problems}

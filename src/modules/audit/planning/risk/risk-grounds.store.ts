@@ -5,7 +5,7 @@ import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
 import {listPlanningBases} from '../plan/planning-basis.store.ts'
 import {pickPlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
 import {auditableIdentityKey, auditableLineageId} from '../universe/auditable.ts'
-import {readTrackRecords} from '../universe/track-record.store.ts'
+import {loadAuditHistoryLookup} from '../universe/track-record.store.ts'
 import type {AuditableIdentity, TrackRecord} from '../universe/track-record.ts'
 import {loadRiskOpinionsByArea} from './risk-assessment.store.ts'
 import {parseRiskScores} from './risk-assessment.ts'
@@ -60,7 +60,7 @@ export async function loadRiskScoringContexts(
   some: readonly AuditableTable[],
 ): Promise<RiskScoringContext[]> {
   const {unitId, fiscalYear, scale, things} = year
-  const trackOf = await readTrackRecords(db, unitId)
+  const trackOf = await loadAuditHistoryLookup(db, unitId)
   const lastOf = await loadLastScoreLookup(db, unitId, fiscalYear)
   const earlier = await loadRiskOpinionsByArea(
     db,

@@ -9,7 +9,7 @@ import {optionalThaiDate, optionalWholeNumber} from '#web/fields'
 import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts'
 import {findFirstSharedFreePeriod} from './free-days.ts'
 import type {SchedulableOption} from './placeable.ts'
-import {formatSpan} from './schedule.page.ts'
+import {formatDateSpan} from './schedule.page.ts'
 import {listAuditorAbsences} from './schedule.store.ts'
 import {listUnitSlots} from './slot.store.ts'
 import {maxSlotPersonDays} from './slot.ts'
@@ -62,6 +62,6 @@ export async function loadTeamSlotFormValues(ctx: Ctx, deps: Deps, {unitId, plac
   if (!span) return {values, found: notice('attention', t('schedule.free.none', {days, from: fromDay}))}
   return {
     values: {...values, ...span},
-    found: notice('good', t('schedule.free.found', {days, when: formatSpan(span, lang)})),
+    found: notice('good', t('schedule.free.found', {days, when: formatDateSpan(span, lang)})),
   }
 }

@@ -3,8 +3,8 @@ import {type Ability, can} from '#core'
 import type {AuditorLeaveTable} from '../../fieldwork/engagement/tables.ts'
 import {schedulePath} from './slot.ts'
 
-export const leavesPath = `${schedulePath}/leaves`
-export const leavePath = (id: string): string => `${leavesPath}/${id}`
+export const auditorAbsencesPath = `${schedulePath}/leaves`
+export const auditorAbsencePath = (id: string): string => `${auditorAbsencesPath}/${id}`
 
 /** The types of absence. Their labels are the messages `schedule.leave.kind.<kind>`. */
 export const auditorAbsenceKinds = ['vacation', 'sick', 'training', 'other-work'] as const

@@ -3,11 +3,11 @@ import type {PageReader} from '#web'
 import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
-import {yearLinks} from '../universe/universe.page.ts'
+import {buildFiscalYearTabs} from '../universe/universe.page.ts'
 import {minutesToPersonDays, type QuarterWorkTotals, workingHoursPerDay} from './quarters.ts'
 import {schedulePath, scheduleYearPath} from './slot.ts'
 
-export type QuartersPageData = {
+export type QuarterlyProgressPageData = {
   year: number
   years: readonly number[]
   planId: string | null
@@ -15,7 +15,10 @@ export type QuartersPageData = {
 }
 
 /** Planned and actual work by quarter, as a table and as bars. */
-export function quartersPage({year, years, planId, quarters}: QuartersPageData, {ability, today, t}: PageReader) {
+export function quarterlyProgressPage(
+  {year, years, planId, quarters}: QuarterlyProgressPageData,
+  {ability, today, t}: PageReader,
+) {
   const title = t('schedule.comparison.title')
   const total = quarters.reduce(
     (sum, each) => ({
@@ -42,7 +45,7 @@ export function quartersPage({year, years, planId, quarters}: QuartersPageData, 
       {label: t('schedule.title'), href: scheduleYearPath(year)},
       {label: title, href: null},
     ],
-    years: yearLinks(`${schedulePath}/comparison`, year, known),
+    years: buildFiscalYearTabs(`${schedulePath}/comparison`, year, known),
     items: quarters.map((each) => row(t('schedule.comparison.quarter', {quarter: each.quarter}), each)),
     sum: row(t('schedule.comparison.sum'), total),
     next: null,

@@ -9,7 +9,7 @@ export const scheduleCrumbs = (t: Translate) => [{label: t('schedule.title'), hr
 
 export const auditorField = {officialId: field.reference({label: 'schedule.slot.auditor'})}
 
-export const auditorChoice = (auditors: readonly AuditorRow[]) => ({
+export const buildAuditorSelectOptions = (auditors: readonly AuditorRow[]) => ({
   officialId: {options: auditors.map((row) => ({value: row.id, label: fullName(row)}))},
 })
 

@@ -8,11 +8,11 @@ import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engag
 import type {UnopenedPlanItem} from '../../fieldwork/engagement/engagement-list.store.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
-import {calloutLines} from '../../signer-notes.ts'
+import {calloutToTextLines} from '../../signer-notes.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {auditorPath} from '../auditor/auditor.ts'
-import {yearLinks} from '../universe/universe.page.ts'
-import {type Absence, canSeeAbsenceNote, leavePath, leavesPath} from './leave.ts'
+import {buildFiscalYearTabs} from '../universe/universe.page.ts'
+import {type Absence, auditorAbsencePath, auditorAbsencesPath, canSeeAbsenceNote} from './leave.ts'
 import type {SchedulableEngagement} from './schedule.store.ts'
 import {
   type AbsenceInMonth,
@@ -22,7 +22,7 @@ import {
   summariseAuditorMonths,
   yearsWithoutHolidayTable,
 } from './schedule.ts'
-import {holidayNotices} from './slot.page.ts'
+import {buildNewHolidayNotices} from './slot.page.ts'
 import type {SlotRow} from './slot.store.ts'
 import {newSlotPath, schedulePath, scheduleYearPath, slotPath} from './slot.ts'
 import {countSpanWorkingDays, type DateSpan, listFiscalYearMonths, type MonthSpan} from './working-time.ts'
@@ -60,10 +60,10 @@ export function schedulePage(read: ScheduleData, reader: PageReader) {
       open: unplaced.length,
     }),
     ...fieldworkTabs('schedule', ability, t),
-    years: yearLinks(schedulePath, year, years),
+    years: buildFiscalYearTabs(schedulePath, year, years),
     notices: [
-      ...missingHolidayTableNotices(months, calendar, t),
-      ...holidayNotices(read.storedSlots, calendar, reader),
+      ...buildMissingHolidaysNotices(months, calendar, t),
+      ...buildNewHolidayNotices(read.storedSlots, calendar, reader),
       ...departureNotices(read, reader),
     ],
     months: months.map((month) => ({
@@ -81,7 +81,7 @@ export function schedulePage(read: ScheduleData, reader: PageReader) {
     leaves: buildAbsenceRows(read, reader),
     holidays: months.flatMap((month) => buildHolidayItems(month, calendar, lang)),
     place: leads ? `${schedulePath}/slots/new?year=${year}` : null,
-    addLeave: read.auditors.some((row) => can(ability, 'leave', 'Auditor', row)) ? `${leavesPath}/new` : null,
+    addLeave: read.auditors.some((row) => can(ability, 'leave', 'Auditor', row)) ? `${auditorAbsencesPath}/new` : null,
     comparison: `${schedulePath}/comparison?year=${year}`,
     print: `${schedulePath}/print?year=${year}`,
     workbook: `${schedulePath}/export.xlsx?year=${year}`,
@@ -97,16 +97,19 @@ function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleData, {today
         !isEngagementOver(slot) &&
         isAfterLastServiceDay(lastDayOf(slot.officialId, unitId), slot.toDay),
     )
-    .map((slot) => ({text: [slot.name, slot.title, formatSpan(slot, lang)].join(' · '), href: slotPath(slot.id)}))
+    .map((slot) => ({text: [slot.name, slot.title, formatDateSpan(slot, lang)].join(' · '), href: slotPath(slot.id)}))
   return items.length > 0
     ? [{tone: 'attention', title: t('auditHandover.lapsed'), text: t('auditHandover.lapsedText'), items}]
     : []
 }
 
 /** Returns the warnings of the schedule's page that the printed table does not show. */
-export function scheduleWarnings(read: ScheduleData, reader: PageReader): string[] {
+export function listScheduleWarnings(read: ScheduleData, reader: PageReader): string[] {
   const {t} = reader
-  const notices = [...holidayNotices(read.storedSlots, read.calendar, reader), ...departureNotices(read, reader)]
+  const notices = [
+    ...buildNewHolidayNotices(read.storedSlots, read.calendar, reader),
+    ...departureNotices(read, reader),
+  ]
   const overbooked = buildAuditorScheduleRows(read, listFiscalYearMonths(read.year)).flatMap(({name, former, months}) =>
     months
       .filter(({left}) => !former && left < 0)
@@ -115,7 +118,7 @@ export function scheduleWarnings(read: ScheduleData, reader: PageReader): string
           `${name} ${t(`audit.month.${month.month}`)} ${t('schedule.over', {left: -left, working})}`,
       ),
   )
-  return [...notices.flatMap(calloutLines), ...overbooked]
+  return [...notices.flatMap(calloutToTextLines), ...overbooked]
 }
 
 export type AuditorScheduleRow = {id: string; name: string; former: boolean; months: AuditorScheduleMonth[]}
@@ -183,7 +186,7 @@ const buildSlotChip = ({slot, span, days}: SlotInMonth, leads: boolean, lang: La
   id: slot.id,
   title: slot.title,
   href: engagementPath(slot.engagementId),
-  when: formatSpan(span, lang),
+  when: formatDateSpan(span, lang),
   days: t('engagement.fact.days', {count: days}),
   tone: engagementBadge(slot, t).tone,
   despite: slot.reason === null ? null : t('schedule.despite'),
@@ -207,14 +210,14 @@ export const buildSlotDragData = ({id, fromDay, toDay, personDays, version, stat
 
 const buildAbsenceChip = ({leave, span}: AbsenceInMonth, lang: Lang, t: Translate) => ({
   label: t(`schedule.leave.kind.${leave.kind}`),
-  when: formatSpan(span, lang),
+  when: formatDateSpan(span, lang),
 })
 
 /**
  * Formats a date range, such as `3–14 พ.ย. 2570`. The month and year are written once if both dates are in the same
  * month.
  */
-export function formatSpan({fromDay, toDay}: DateSpan, lang: Lang): string {
+export function formatDateSpan({fromDay, toDay}: DateSpan, lang: Lang): string {
   const to = formatDay(toDay, lang, 'short')
   if (fromDay === toDay) return to
   const from =
@@ -225,7 +228,7 @@ export function formatSpan({fromDay, toDay}: DateSpan, lang: Lang): string {
 export const formatMonths = (months: readonly number[], t: Translate): string =>
   months.map((month) => t(`audit.month.${month}`)).join(' ')
 
-export function missingHolidayTableNotices(months: readonly MonthSpan[], calendar: Calendar, t: Translate) {
+export function buildMissingHolidaysNotices(months: readonly MonthSpan[], calendar: Calendar, t: Translate) {
   const years = yearsWithoutHolidayTable(months, calendar)
   if (years.length === 0) return []
   const named = years.map((year) => String(Number(year) + 543)).join(', ')
@@ -281,15 +284,15 @@ const buildAbsenceRows = ({auditors, leaves}: ScheduleData, {ability, lang, t}: 
         id: leave.id,
         name: fullName(row),
         kind: t(`schedule.leave.kind.${leave.kind}`),
-        when: formatSpan(leave, lang),
+        when: formatDateSpan(leave, lang),
         note: canSeeAbsenceNote(ability, leave) ? leave.note : null,
-        edit: may ? `${leavePath(leave.id)}/edit` : null,
+        edit: may ? `${auditorAbsencePath(leave.id)}/edit` : null,
         removal: may
           ? confirmButton(
               {
-                action: `${leavePath(leave.id)}/removal`,
+                action: `${auditorAbsencePath(leave.id)}/removal`,
                 label: t('schedule.leave.remove'),
-                what: t('schedule.leave.removeWhat', {name: fullName(row), when: formatSpan(leave, lang)}),
+                what: t('schedule.leave.removeWhat', {name: fullName(row), when: formatDateSpan(leave, lang)}),
                 danger: true,
                 version: leave.version,
               },
@@ -310,7 +313,7 @@ const formatDayRange = ({fromDay, toDay}: DateSpan): string => {
 }
 
 /** The schedule of a year as a table for signing, in landscape format. */
-export function scheduleSheet(read: ScheduleData & {unitName: string}, hasGap: boolean) {
+export function buildPrintedSchedule(read: ScheduleData & {unitName: string}, hasGap: boolean) {
   const {year, calendar, unitName} = read
   const months = listFiscalYearMonths(year)
   return {
@@ -320,7 +323,7 @@ export function scheduleSheet(read: ScheduleData & {unitName: string}, hasGap: b
     unit: unitName,
     gap: hasGap ? t('engagement.gap') : null,
     notes: [
-      ...missingHolidayTableNotices(months, calendar, t).map(({title}) => t('schedule.sheetNoTable', {title})),
+      ...buildMissingHolidaysNotices(months, calendar, t).map(({title}) => t('schedule.sheetNoTable', {title})),
       ...listUnscheduledWork(read, false, t).map(({title, left}) => t('schedule.sheetUnplaced', {title, left})),
     ],
     months: months.map((month) => ({

@@ -5,27 +5,27 @@ import {showDocument} from '#services/documents'
 import {sendSheet} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show, translatorFor} from '#web'
-import {chiefAuditorName} from '../../chief-auditor.store.ts'
+import {findChiefAuditorName} from '../../chief-auditor.store.ts'
 import {addDestroyedDataNotice, hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {listUnfinishedEarlierAudits} from '../../fieldwork/engagement/still-open.ts'
-import {requireAuditors} from '../../set-up.ts'
-import {notesForSigner} from '../../signer-notes.ts'
+import {createHasAuditorsCheck} from '../../set-up.ts'
+import {buildNotesForSigner} from '../../signer-notes.ts'
 import {validateDateRangeOrder} from '../auditor/auditor.fields.ts'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import {changeAuditorAbsence, recordAuditorAbsence, removeAuditorAbsence} from './leave.actions.ts'
-import {type Absence, auditorAbsenceKinds, canSeeAbsenceNote, leavesPath} from './leave.ts'
+import {type Absence, auditorAbsenceKinds, auditorAbsencesPath, canSeeAbsenceNote} from './leave.ts'
 import {buildScheduleProposalLinks} from './proposal/proposal.offers.ts'
 import {scheduleProposalRoutes} from './proposal/proposal.routes.ts'
-import {quartersPage} from './quarters.page.ts'
+import {quarterlyProgressPage} from './quarters.page.ts'
 import {totalWorkByQuarter} from './quarters.ts'
 import {readSchedule, resolveScheduleRequest} from './read-schedule.ts'
-import {schedulePage, scheduleSheet, scheduleWarnings} from './schedule.page.ts'
-import {scheduleWorkbook} from './schedule.sheet.ts'
+import {buildPrintedSchedule, listScheduleWarnings, schedulePage} from './schedule.page.ts'
+import {buildScheduleWorkbook} from './schedule.sheet.ts'
 import {findAuditorAbsence, listEngagementDates, listPlannedWorkload, sumWorkMinutesByDay} from './schedule.store.ts'
 import {
-  auditorChoice,
   auditorField,
+  buildAuditorSelectOptions,
   preselectSoleAuditor,
   scheduleCrumbs,
   schedulePeriodFields,
@@ -35,7 +35,7 @@ import {schedulePath, scheduleYearPath} from './slot.ts'
 import {buildScheduleTimeline} from './timeline/timeline.page.ts'
 import {parseTimelineView, slotToTimelineEntry} from './timeline/timeline.ts'
 
-const absenceRoute = `${leavesPath}/:leave`
+const absenceRoute = `${auditorAbsencesPath}/:leave`
 
 const leaveFields = {
   kind: field.radios(auditorAbsenceKinds, 'schedule.leave.kind', {label: 'schedule.leave.kindLabel'}),
@@ -49,16 +49,16 @@ function leaveRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'schedule', above: (_, t) => scheduleCrumbs(t)})
   const load = (ctx: Ctx) => loadRequestedAbsence(ctx, deps)
   form('leave', {
-    path: `${leavesPath}/new`,
-    postTo: leavesPath,
+    path: `${auditorAbsencesPath}/new`,
+    postTo: auditorAbsencesPath,
     async load(ctx) {
       const {ability} = ctx.state.caller
       if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
       return (await visibleAuditors(deps.db, ability)).filter((row) => can(ability, 'leave', 'Auditor', row))
     },
-    requireOpen: requireAuditors(deps),
+    requireOpen: createHasAuditorsCheck(deps),
     fields: {...auditorField, ...leaveFields},
-    widgets: auditorChoice,
+    widgets: buildAuditorSelectOptions,
     values: preselectSoleAuditor,
     check: validateDateRangeOrder,
     run: (tx, _, input) => recordAuditorAbsence(tx, input).then(() => input.fromDay),
@@ -107,13 +107,21 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     const ctx = anyCtx as Ctx
     const read = await readSchedule(ctx, deps)
     const signer = formatOfficePosition('unit-head', await loadOfficeNames(deps, deps.db, read.unitId))
-    const signerName = await chiefAuditorName(deps.db, read.unitId, deps.clock.today())
+    const signerName = await findChiefAuditorName(deps.db, read.unitId, deps.clock.today())
     const gap = await hasDestroyedEngagements(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
-    const notes = await notesForSigner(ctx, (t, lang) => scheduleWarnings(read, {...getPageReader(ctx, deps), lang, t}))
-    await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer, signerName}, notes)
+    const notes = await buildNotesForSigner(ctx, (t, lang) =>
+      listScheduleWarnings(read, {...getPageReader(ctx, deps), lang, t}),
+    )
+    await showDocument(
+      ctx,
+      deps,
+      'audit/schedule/print',
+      {...buildPrintedSchedule(read, gap), signer, signerName},
+      notes,
+    )
   })
   router.get(`${schedulePath}/export.xlsx`, async (ctx) =>
-    sendSheet(ctx, deps, scheduleWorkbook(await readSchedule(ctx, deps), translatorFor(ctx))),
+    sendSheet(ctx, deps, buildScheduleWorkbook(await readSchedule(ctx, deps), translatorFor(ctx))),
   )
   router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx, deps))
   scheduleProposalRoutes(router, deps)
@@ -167,7 +175,7 @@ async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const reader = getPageReader(ctx, deps)
   const page = await addDestroyedDataNotice(
-    quartersPage(read, reader),
+    quarterlyProgressPage(read, reader),
     db,
     {unitId: unit.id, from: span.fromDay},
     reader.t,

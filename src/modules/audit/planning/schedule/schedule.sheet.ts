@@ -1,13 +1,13 @@
 // Exports a year's audit schedule as a workbook. It has one row for each scheduled slot, each audit that still has days
 // to schedule, and each absence of an auditor.
 import type {Translate} from '#core'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import {listUnscheduledWork, type ScheduleData} from './schedule.page.ts'
 import {type DateSpan, listFiscalYearMonths, personDaysByMonth} from './working-time.ts'
 
-export function scheduleWorkbook(read: ScheduleData, t: Translate): Sheet {
+export function buildScheduleWorkbook(read: ScheduleData, t: Translate): Sheet {
   const {unitId, year, auditors, calendar} = read
   const months = listFiscalYearMonths(year)
   const datesOf = ({fromDay, toDay}: DateSpan) => [{date: fromDay}, {date: toDay}]
@@ -35,7 +35,7 @@ export function scheduleWorkbook(read: ScheduleData, t: Translate): Sheet {
     const auditor = auditors.find(({id}) => id === leave.officialId)
     return auditor ? [[t('schedule.export.away'), fullName(auditor), null, null, ...datesOf(leave)]] : []
   })
-  const rows: WrittenCell[][] = [...scheduled, ...unscheduled, ...absences]
+  const rows: ExportCellValue[][] = [...scheduled, ...unscheduled, ...absences]
   return {
     name: t('schedule.sheet', {year}),
     sheet: t('audit.year', {year}),

@@ -1,6 +1,6 @@
 import {type Caller, canSome, type Deps} from '#core'
 import {literalMessage} from '#services/briefing'
-import {countTask, type Task} from '#services/tasks'
+import {buildSummaryTask, type Task} from '#services/tasks'
 import {addDays, fiscalYearOf} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {listLedEngagements} from '../../tasks/tasks.store.ts'
@@ -14,7 +14,7 @@ const daysAhead = 14
  * Builds an auditor's reminders about scheduled audit work: work that starts soon, and work whose scheduled start has
  * passed although the engagement has not been started.
  */
-export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
+export async function loadAuditScheduleTasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'work', 'Engagement')) return []
   if (actor.officialId === null) return []
   const today = clock.today()
@@ -31,7 +31,7 @@ export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller)
       ? engagementPath(late[0])
       : scheduleYearPath(year) + (begun.every(({fiscalYear}) => fiscalYear < year) ? '#earlier' : '')
   return [
-    ...countTask('schedule.tile.late', late.length, lateHref, {
+    ...buildSummaryTask('schedule.tile.late', late.length, lateHref, {
       dueOn: begun[0]?.fromDay ?? null,
       items: late.flatMap((id) => {
         const slot = begun.find(({engagementId}) => engagementId === id)
@@ -42,7 +42,7 @@ export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller)
     }),
     // Grouped by fiscal year, because in late September the upcoming slots can be in two years' schedules.
     ...[...Map.groupBy(soon, ({fromDay}) => fiscalYearOf(fromDay))].flatMap(([each, some]) =>
-      countTask('schedule.tile.soon', some.length, scheduleYearPath(each), {
+      buildSummaryTask('schedule.tile.soon', some.length, scheduleYearPath(each), {
         label: {key: 'schedule.tile.soon', values: {days: daysAhead}},
         ...(each !== year && {about: {key: 'list.ofYear', values: {year: each}}}),
         tone: 'info',

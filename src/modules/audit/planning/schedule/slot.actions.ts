@@ -10,7 +10,7 @@ import type {EngagementSlotTable, EngagementTable} from '../../fieldwork/engagem
 import {loadAuditorsLastDays} from '../../fieldwork/team/departure.store.ts'
 import {listImpairments} from '../../fieldwork/team/impairment.store.ts'
 import {joinTeam} from '../../fieldwork/team/join-team.ts'
-import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
+import {loadAuditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {listAuditorAbsences, listPlannedAuditTimes} from './schedule.store.ts'
 import {
   engagementSlots,
@@ -37,7 +37,7 @@ import {
 import {apportionByWeight, monthContaining} from './working-time.ts'
 
 export const loadSlotAuditorName = async (tx: Tx, {officialId}: Pick<SlotPlacement, 'officialId'>) => ({
-  auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
+  auditor: (await loadAuditorNames(tx.db, [officialId])).get(officialId) ?? null,
 })
 
 export async function assertAuditorsInService(
@@ -272,7 +272,7 @@ export async function moveSlot(
  * of the audit, it expects the team to come together. Only earlier slots and days already worked stay in place. Before
  * the notification, no other slot moves.
  */
-export async function readFollowingSlots(
+export async function listSlotsThatMoveTogether(
   {db, today}: {db: Reader; today: Day},
   {id, unitId, notifiedOn, startedOn}: EngagementTable,
   moved: EngagementSlotTable,
@@ -297,7 +297,7 @@ async function listTeamMoves(tx: Tx, engagement: EngagementTable, moved: Engagem
     moved.fromDay < to.fromDay ? moved.toDay < to.toDay : moved.fromDay > to.fromDay && moved.toDay > to.toDay
   if (!isShifted || moved.officialId !== to.officialId) return []
   const calendar = await holidayCalendar(tx.db)
-  return (await readFollowingSlots(tx, engagement, moved)).map((row) => ({
+  return (await listSlotsThatMoveTogether(tx, engagement, moved)).map((row) => ({
     row,
     slot: {officialId: row.officialId, personDays: row.personDays, ...shiftTeamSlotDates(row, moved, to, calendar)},
   }))
@@ -356,7 +356,7 @@ export async function removeSlot(tx: Tx, id: string, version: number): Promise<s
  * Removes the days from `day` onwards from a slot.
  * @returns the removed period and its person-days
  */
-export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: Day) {
+export async function truncateSlot(tx: Tx, {id, version}: EngagementSlotTable, day: Day) {
   const {row, engagement} = await lockSlot(tx, id, version)
   if (day <= row.fromDay || row.personDays < 2) {
     await removeSlot(tx, id, version)
@@ -375,12 +375,12 @@ export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: D
  * Ends each slot of an engagement on its auditor's last day in the audit unit. Other auditors may already be scheduled
  * in place of the later days, and a handover would otherwise assign those days a second time.
  */
-export async function endUnstaffedSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
+export async function truncateDepartingAuditorsSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
   const all = await listEngagementSlots(tx.db, engagementId)
   const lastDayOf = await loadAuditorsLastDays(tx.db, all)
   for (const slot of all) {
     const lastDay = lastDayOf(slot.officialId, unitId)
-    if (lastDay && lastDay < slot.toDay) await endSlot(tx, slot, addDays(lastDay, 1))
+    if (lastDay && lastDay < slot.toDay) await truncateSlot(tx, slot, addDays(lastDay, 1))
   }
 }
 

@@ -20,7 +20,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
     ...pageHead(title, {label: t('schedule.title'), href: schedulePath}),
     badge: engagementBadge(slot, t),
     lead: formatEngagementNumber(slot, t),
-    notices: holidayNotices([slot], calendar, reader),
+    notices: buildNewHolidayNotices([slot], calendar, reader),
     facts: [
       fact(t('engagement.one'), title, {href: engagementPath(engagementId)}),
       fact(t('schedule.slot.auditor'), name, {href: auditorPath(officialId)}),
@@ -53,7 +53,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
 }
 
 /** Builds a notice that lists current and future slots which have lost working days to a new holiday. */
-export function holidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageReader) {
+export function buildNewHolidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageReader) {
   const items = slots.flatMap((slot) => {
     const {id, name, title, fromDay, toDay} = slot
     const days = toDay < today || isEngagementOver(slot) ? 0 : countDaysLostToHolidays(slot, calendar)

@@ -18,23 +18,23 @@ import {
   translatorFor,
   wantsJson,
 } from '#web'
-import {choices, optionalText, optionalTickedValues, problemAt, requiredText} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, optionalText, optionalTickedValues, requiredText} from '#web/fields'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
 import {isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {isRescheduleLetterDue, rescheduleLetterPath} from '../../fieldwork/engagement/reschedule-letter.paper.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
-import {requireAuditors} from '../../set-up.ts'
+import {createHasAuditorsCheck} from '../../set-up.ts'
 import {validateDateRangeOrder} from '../auditor/auditor.fields.ts'
-import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
+import {loadAuditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {plansPath} from '../plan/annual-audit-plan.ts'
 import {loadTeamSlotFormValues} from './first-free.ts'
 import {buildSchedulableOptions} from './placeable.ts'
 import {listSchedulableEngagements} from './schedule.store.ts'
-import {auditorChoice, auditorField, scheduleCrumbs, schedulePeriodFields} from './schedule-forms.ts'
+import {auditorField, buildAuditorSelectOptions, scheduleCrumbs, schedulePeriodFields} from './schedule-forms.ts'
 import {
+  listSlotsThatMoveTogether,
   moveSlot,
-  readFollowingSlots,
   removeSlot,
   resolveEngagementToSchedule,
   scheduleTeam,
@@ -43,7 +43,7 @@ import {
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
 import {
-  endAfterMove,
+  calculateMovedSlotEnd,
   maxSlotPersonDays,
   type SlotWarning,
   schedulePath,
@@ -52,7 +52,7 @@ import {
   slotWarningKinds,
 } from './slot.ts'
 import {parseTimelineView, timelineViewPath} from './timeline/timeline.ts'
-import {changeSlotsWithUndo, leavesMemberWithoutSlot, undoSlotChange} from './undo.actions.ts'
+import {changeSlotsWithUndo, didUndoLeaveAuditorUnscheduled, undoSlotChange} from './undo.actions.ts'
 import {type SlotUndoData, scheduleUndoPath, slotUndoJsonSchema} from './undo.ts'
 import {countSpanDays} from './working-time.ts'
 
@@ -71,9 +71,9 @@ const placingFields = {
 const warningFields = {
   accept: field.custom(
     {kind: 'checkboxes', label: 'schedule.slot.accept', help: 'schedule.slot.acceptHelp'},
-    choices(slotWarningKinds),
+    multipleChoiceSchema(slotWarningKinds),
   ),
-  reason: field.parsedBy(field.textarea(2000, {label: 'schedule.slot.reason', rows: 2}), optionalText(2000)),
+  reason: field.withSchema(field.textarea(2000, {label: 'schedule.slot.reason', rows: 2}), optionalText(2000)),
 }
 
 const slotFields = {...placingFields, ...warningFields}
@@ -99,11 +99,14 @@ function validateSlotDays({
   personDays = 0,
 }: Partial<Input<typeof slotFields> | Input<typeof teamFields>>) {
   const people = [officialId].flat().length
-  const tooFew = personDays < people ? [problemAt('personDays', 'schedule.problem.fewerThanPeople', {people})] : []
+  const tooFew =
+    personDays < people ? [buildFieldError('personDays', 'schedule.problem.fewerThanPeople', {people})] : []
   if (!fromDay || !toDay) return tooFew
   if (toDay < fromDay) return [...tooFew, ...validateDateRangeOrder({fromDay, toDay})]
   const count = countSpanDays({fromDay, toDay})
-  return personDays > count * people ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : tooFew
+  return personDays > count * people
+    ? [buildFieldError('personDays', 'schedule.problem.moreThanDays', {count})]
+    : tooFew
 }
 
 /**
@@ -181,7 +184,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       // The options load lazily: once when the form is shown, and not at all when it is submitted.
       return once(() => readChoices(ctx, deps))
     },
-    requireOpen: requireAuditors(deps),
+    requireOpen: createHasAuditorsCheck(deps),
     view: 'audit/schedule/place',
     async model(offer, {page, form, state}, ctx) {
       const t = translatorFor(ctx)
@@ -198,7 +201,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     fields: teamFields,
     async widgets(offer, t, _, state) {
       const {placeables, auditors} = await offer()
-      return {what: {options: placeables}, ...auditorChoice(auditors), ...warningWidgets(state, t)}
+      return {what: {options: placeables}, ...buildAuditorSelectOptions(auditors), ...warningWidgets(state, t)}
     },
     values: async (offer) => (await offer()).values,
     check: validateSlotDays,
@@ -221,7 +224,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     async run(tx, _, {undo: sent}): Promise<SlotSaveResult> {
       const undo = await changeSlotsWithUndo(tx, sent.engagementId, () => undoSlotChange(tx, sent))
       const saved = {location: schedulePath, undo, letter: await findRescheduleLetterPath(tx, sent.engagementId)}
-      return (await leavesMemberWithoutSlot(tx, sent)) ? {...saved, messageKey: 'schedule.said.undone'} : saved
+      return (await didUndoLeaveAuditorUnscheduled(tx, sent)) ? {...saved, messageKey: 'schedule.said.undone'} : saved
     },
     ...slotFormResponse('schedule.said.restored'),
   })
@@ -259,7 +262,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
     widgets: async ({unitId, notifiedOn, fromDay, toDay}, t, ctx, state) => ({
       toDay: {values: {fromDay, toDay}},
       ...(notifiedOn === null && {alone: null}),
-      ...auditorChoice(await listUnitAuditors(ctx, deps, unitId)),
+      ...buildAuditorSelectOptions(await listUnitAuditors(ctx, deps, unitId)),
       ...warningWidgets(state, t),
     }),
     lead: ({title}) => ({title}),
@@ -305,7 +308,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
 }
 
 const defaultEnd = async ({db}: {db: Reader}, slot: SlotRow, fromDay: Day): Promise<Day> =>
-  endAfterMove(slot, fromDay, await holidayCalendar(db))
+  calculateMovedSlotEnd(slot, fromDay, await holidayCalendar(db))
 
 /**
  * Builds the notice above the form for moving a slot, which names the team members whose slots would move too. Returns
@@ -313,9 +316,9 @@ const defaultEnd = async ({db}: {db: Reader}, slot: SlotRow, fromDay: Day): Prom
  */
 async function followersNotice({db, clock}: Deps, slot: SlotRow, t: Translate) {
   const engagement = orNotFound(await rowById(db, 'engagement', slot.engagementId))
-  const followers = await readFollowingSlots({db, today: clock.today()}, engagement, slot)
+  const followers = await listSlotsThatMoveTogether({db, today: clock.today()}, engagement, slot)
   if (followers.length === 0) return null
-  const names = await auditorNames(
+  const names = await loadAuditorNames(
     db,
     followers.map(({officialId}) => officialId),
   )

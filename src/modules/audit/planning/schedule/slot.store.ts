@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {addDays, addMonths, type Day, fullName} from '#thai'
-import {agencyColumns, engagementAgencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, engagementAgencyColumns, withAgencyName} from '../../agency.store.ts'
 import type {EngagementMemberTable} from '../../fieldwork/engagement/tables.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import type {DateSpan} from './working-time.ts'
@@ -54,7 +54,7 @@ export async function listUnitSlots(db: Reader, ability: Ability, unitId: string
     .orderBy('engagementSlot.fromDay')
     .orderBy('engagementSlot.id')
     .execute()
-  return rows.map(withAgency).map(toNamedSlot)
+  return rows.map(withAgencyName).map(toNamedSlot)
 }
 
 export async function visibleSlot(db: Reader, ability: Ability, id: string): Promise<SlotRow | undefined> {
@@ -62,7 +62,7 @@ export async function visibleSlot(db: Reader, ability: Ability, id: string): Pro
     .where('engagementSlot.id', '=', id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
-  return row && toNamedSlot(withAgency(row))
+  return row && toNamedSlot(withAgencyName(row))
 }
 
 /** Lists an auditor's slots in a period, including slots of cancelled engagements. */
@@ -86,7 +86,7 @@ export async function listAuditorCalendarSlots(
     .where('engagementSlot.fromDay', '<=', days.to)
     .where('engagementSlot.toDay', '>=', days.from)
     .execute()
-  return rows[0] ? trimSlotsAtDeparture(db, rows[0].unitId, rows.map(withAgency)) : []
+  return rows[0] ? trimSlotsAtDeparture(db, rows[0].unitId, rows.map(withAgencyName)) : []
 }
 
 /** Locks an auditor's row, so that two concurrent requests cannot both book the same free days. */
@@ -102,7 +102,7 @@ export const listEngagementSlots = (db: Reader, engagementId: string) =>
     .orderBy('id')
     .execute()
 
-export const listStaffedEngagementSlots = async (db: Reader, {id, unitId}: {id: string; unitId: string}) =>
+export const listSlotsTrimmedAtDeparture = async (db: Reader, {id, unitId}: {id: string; unitId: string}) =>
   trimSlotsAtDeparture(db, unitId, await listEngagementSlots(db, id))
 
 /** The auditor's slots in a period. */

@@ -2,7 +2,7 @@
 // only raise a warning.
 import type {Message, Problem} from '#lib'
 import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthOf} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {EngagementSlotTable} from '../../fieldwork/engagement/tables.ts'
 import {
   apportionByWeight,
@@ -68,10 +68,10 @@ export function validateSlot(slot: SlotPlacement, {name, engagementId, fiscalYea
   const last = fiscalYearEnd(fiscalYear + 1)
   const same = slots.find((each) => each.engagementId === engagementId && intersectSpans(each, slot))
   return [
-    ...(slot.fromDay < first ? [problemAt('fromDay', 'schedule.problem.beforeYear', {day: first})] : []),
-    ...(slot.toDay > last ? [problemAt('toDay', 'schedule.problem.afterYear', {day: last})] : []),
+    ...(slot.fromDay < first ? [buildFieldError('fromDay', 'schedule.problem.beforeYear', {day: first})] : []),
+    ...(slot.toDay > last ? [buildFieldError('toDay', 'schedule.problem.afterYear', {day: last})] : []),
     ...(same
-      ? [problemAt('fromDay', 'schedule.problem.placedAlready', {name, from: same.fromDay, to: same.toDay})]
+      ? [buildFieldError('fromDay', 'schedule.problem.placedAlready', {name, from: same.fromDay, to: same.toDay})]
       : []),
   ]
 }
@@ -155,7 +155,7 @@ export function splitSlotPeriod(slot: DateSpan & {personDays: number}, onDay: Da
 }
 
 /** Returns the last day of a slot that starts on `fromDay` instead and keeps its number of working days. */
-export function endAfterMove(slot: SlotPlacement, fromDay: Day, calendar: Calendar): Day {
+export function calculateMovedSlotEnd(slot: SlotPlacement, fromDay: Day, calendar: Calendar): Day {
   if (fromDay === slot.fromDay) return slot.toDay
   const count = countSpanWorkingDays(slot, calendar)
   // A slot that relies on work during weekends or holidays keeps its number of calendar days.

@@ -82,7 +82,7 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoDa
  * Whether an undo has left an auditor on the engagement's team without any scheduled days. This happens when the undone
  * change gave that auditor their only slot, because an undo does not remove team members.
  */
-export async function leavesMemberWithoutSlot(tx: Tx, {engagementId, changes}: SlotUndoData): Promise<boolean> {
+export async function didUndoLeaveAuditorUnscheduled(tx: Tx, {engagementId, changes}: SlotUndoData): Promise<boolean> {
   const scheduled = new Set((await listEngagementSlots(tx.db, engagementId)).map(({officialId}) => officialId))
   return changes.some(({saved}) => saved !== null && !scheduled.has(saved.officialId))
 }

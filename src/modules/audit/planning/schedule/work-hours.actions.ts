@@ -3,7 +3,7 @@ import {conflict, forbidden, invalid, type Problem} from '#lib'
 import {lockEngagementForTeam} from '../../fieldwork/engagement/engagement.actions.ts'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {isTeamMember} from '../../fieldwork/team/team.store.ts'
-import {unlinkedAccountRefusal} from '../../set-up.ts'
+import {buildAccountWithoutOfficialError} from '../../set-up.ts'
 import {sumMinutesWorkedOn, workHours} from './work.store.ts'
 import type {HoursInput} from './work-hours.fields.ts'
 import {isHoursEntryRemovable} from './work-hours.ts'
@@ -19,7 +19,7 @@ export async function recordHours(tx: Tx, engagementId: string, input: HoursInpu
   const engagement = await lockEngagementForTeam(tx, engagementId)
   const own = tx.actor.officialId
   const officialId = input.officialId ?? own
-  if (officialId === null) throw unlinkedAccountRefusal('programme.problem.noOfficial')
+  if (officialId === null) throw buildAccountWithoutOfficialError('programme.problem.noOfficial')
   if (officialId !== own && !canLead(tx, engagement)) throw forbidden('programme.problem.othersHours')
   const problems = await validateWorkHours(tx, engagement, officialId, input)
   if (problems.length > 0) throw invalid(problems)
@@ -52,7 +52,7 @@ async function validateWorkHours(
  * Deletes an entry of hours worked.
  * @throws Refusal forbidden: the hours are another person's; conflict: the entry is too old to delete
  */
-export const hoursWithdrawal = workHours.withdrawal({
+export const workHoursWithdrawal = workHours.withdrawal({
   parent: lockEngagementForTeam,
   version: 'none',
   async apply(tx, row, {reason}: ReasonOnlyInput, {parent: engagement}) {

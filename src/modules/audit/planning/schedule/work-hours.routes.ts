@@ -1,19 +1,19 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, field, formGroup, getPageReader, type PersonalReader, pageHead, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, getPageReader, type PageReaderWithActor, pageHead, type Routes, show} from '#web'
 import {
   assertCanWorkOnEngagement,
   canWorkOnEngagement,
   crumbsToEngagement,
-  type EngagementWithFile,
-  loadEngagementWithFile,
+  type EngagementWithDetails,
+  loadEngagementWithDetails,
   loadRequestedEngagement,
 } from '../../fieldwork/programme/programme-loaders.ts'
-import {hoursWithdrawal, recordHours} from './work-hours.actions.ts'
+import {recordHours, workHoursWithdrawal} from './work-hours.actions.ts'
 import {hoursFields} from './work-hours.fields.ts'
 import {formatHours, formatWorkDays, hoursPath, isHoursEntryRemovable, totalWorkByAuditor} from './work-hours.ts'
 
-function hoursPage({engagement, file}: EngagementWithFile, reader: PersonalReader) {
+function hoursPage({engagement, file}: EngagementWithDetails, reader: PageReaderWithActor) {
   const {ability, actor, today, t} = reader
   const works = canWorkOnEngagement(file, reader)
   const leads = can(ability, 'lead', 'Engagement', engagement)
@@ -95,13 +95,13 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
       return {name: row.whoName ?? '', day: row.fromDay ?? '', hours: formatHours(Number(row.amount ?? 0))}
     },
     run: (tx, {id}, input, {param}) =>
-      hoursWithdrawal.run(tx, deps, {id: param('hours'), parentId: id, version: null}, input),
+      workHoursWithdrawal.run(tx, deps, {id: param('hours'), parentId: id, version: null}, input),
     flash: 'programme.hours.said.removed',
   })
 }
 
 async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
-  show(ctx, deps, 'audit/hours/index', hoursPage(await loadEngagementWithFile(ctx, deps), getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/hours/index', hoursPage(await loadEngagementWithDetails(ctx, deps), getPageReader(ctx, deps)))
 }
 
 /**
@@ -109,7 +109,7 @@ async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
  * form is submitted, the action checks team membership itself, without loading all these records.
  */
 async function recordsForTeam(ctx: Ctx, deps: Deps) {
-  const opened = await loadEngagementWithFile(ctx, deps)
+  const opened = await loadEngagementWithDetails(ctx, deps)
   assertCanWorkOnEngagement(opened, getPageReader(ctx, deps))
   return opened.file.small
 }

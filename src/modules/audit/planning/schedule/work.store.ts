@@ -3,7 +3,7 @@
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {listApprovedPlanItems, type PlanItemRow} from '../plan/plan-item.store.ts'
 import {listSchedulableEngagements} from './schedule.store.ts'
@@ -51,7 +51,7 @@ export async function listSchedulableWork(db: Reader, ability: Ability, unitId: 
     .orderBy('engagement.id')
     .execute()
   return [
-    ...engagements.map(withAgency).map(({planItemId, ...row}) => {
+    ...engagements.map(withAgencyName).map(({planItemId, ...row}) => {
       const planned = plannedValues(items.find(({lineageId}) => lineageId === (planItemId ?? row.id)))
       const own = members.filter(({engagementId}) => engagementId === row.id)
       const days = toPlace.find(({id}) => id === row.id)

@@ -15,7 +15,7 @@ const maxOffered = 300
  * Builds the select field for an auditable area, highest risk first. Areas in `selectedIds` are included even beyond
  * the limit.
  */
-export function auditableAreaWidget(
+export function buildAuditableAreaSelect(
   auditables: readonly AuditableTable[],
   selectedIds: readonly unknown[],
   agencies: readonly Agency[],

@@ -176,7 +176,7 @@ export async function listAuditables(
 }
 
 /** Lists a page of auditable areas with all the columns of the workbook export, ordered by agency and name. */
-export const auditablesToExport = (
+export const listAuditablesForExport = (
   db: Reader,
   ability: Ability,
   listQuery: AuditableListQuery,

@@ -3,9 +3,9 @@ import {conflict, invalidField, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {type Agency, listAuditableAgencies} from '../../agencies.ts'
 import {recountAuditYear} from '../../audit-year.store.ts'
-import {universeRemedy} from '../../set-up.ts'
+import {buildFixAuditUniverseHint} from '../../set-up.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {auditUnits} from '../auditor/auditor.store.ts'
+import {listOpenAuditUnits} from '../auditor/auditor.store.ts'
 import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import type {PlanningBasis} from '../plan/planning-basis.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
@@ -25,7 +25,7 @@ import {listUncopiedAuditables} from './universe-import.store.ts'
  * @throws Refusal not-found, forbidden; conflict: the year is frozen
  */
 export async function requireEditableUniverseYear(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'Auditable', {unitId})
   const assessment = await findRiskAssessment(tx.db, unitId, year)
@@ -128,7 +128,7 @@ export const auditableWithdrawal = auditables.withdrawal({
 export async function copyUniverseFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
   const basis = await requireEditableUniverseYear(tx, unitId, year)
   const before = await listUncopiedAuditables(tx.db, unitId, year)
-  if (before.length === 0) throw conflict('audit.problem.nothingToCopy', universeRemedy(year))
+  if (before.length === 0) throw conflict('audit.problem.nothingToCopy', buildFixAuditUniverseHint(year))
   const rows = before.map(({id: copiedFrom, ...row}) => ({
     ...row,
     fiscalYear: year,

@@ -1,5 +1,5 @@
 import {field, type Input} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
 import {type AuditableKind, auditableKinds, plannableYearSchema} from './auditable.ts'
 import {officeDutyNames} from './office-duties.ts'
@@ -10,7 +10,7 @@ export const hiddenFiscalYearField = {year: field.hidden(plannableYearSchema())}
  * Builds the hidden year input. The page sets it, so that a form rejected for an invalid year is shown again with a
  * valid year.
  */
-export const hiddenYearInput = (year: number) => [{name: 'year', value: String(year)}]
+export const buildHiddenYearInput = (year: number) => [{name: 'year', value: String(year)}]
 
 const key = 'audit.auditable'
 
@@ -38,8 +38,8 @@ const kindsRequiringBudgetSource: readonly AuditableKind[] = ['project', 'fund']
 export function validateAuditableBudget({kind, budgetSource, budget, disbursed}: Partial<AuditableInput>) {
   const problems = []
   if (kind && kindsRequiringBudgetSource.includes(kind) && budgetSource === null)
-    problems.push(problemAt('budgetSource', 'audit.problem.sourceNeeded'))
+    problems.push(buildFieldError('budgetSource', 'audit.problem.sourceNeeded'))
   if (budget != null && disbursed != null && disbursed > budget)
-    problems.push(problemAt('disbursed', 'audit.problem.overBudget'))
+    problems.push(buildFieldError('disbursed', 'audit.problem.overBudget'))
   return problems
 }

@@ -1,6 +1,6 @@
 import {can, canSome, type Translate} from '#core'
 import {createObjectCache, readJson} from '#lib'
-import {historyModel, type RecordTimeline} from '#services/history'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
@@ -9,7 +9,7 @@ import {classifyRiskScore, type PlanningBasis, riskFactorKeys} from '../plan/pla
 import {formatRisk} from '../risk/risk-assessment.ts'
 import type {AuditableRow} from './auditable.store.ts'
 import {auditablePath, universePath} from './auditable.ts'
-import {trackRecordCards} from './track-record.page.ts'
+import {buildAuditHistoryCards} from './track-record.page.ts'
 import type {TrackRecord} from './track-record.ts'
 
 const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as const
@@ -71,7 +71,7 @@ export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageR
       }),
     ],
     // Titles and links are hidden from external assessors, who may read only sampled engagements and their findings.
-    ...trackRecordCards(track, t, canSome(ability, 'read', 'AuditUnit')),
+    ...buildAuditHistoryCards(track, t, canSome(ability, 'read', 'AuditUnit')),
     tie: may ? `${path}/audits` : null,
     putIn: may && drafted && row.withinRemit === 1 ? `${planPath(drafted)}/items/new?thing=${row.id}` : null,
     carried: row.carriedFromYear && {words: t('risk.carried', {year: row.carriedFromYear}), reason: row.carriedReason},
@@ -114,6 +114,6 @@ export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageR
       risk: each.risk === null ? null : formatRisk(each.risk),
     })),
     plans: plans.map(({fiscalYear, href, what}) => ({year: t('audit.year', {year: fiscalYear}), href, what})),
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }

@@ -22,7 +22,7 @@ import {planPath} from '../plan/annual-audit-plan.ts'
 import {listPlansAuditingArea} from '../plan/plan-item.store.ts'
 import {loadPlanningBasis, loadPlanningYears} from '../plan/planning-basis.store.ts'
 import {riskLevelThresholds} from '../plan/planning-basis.ts'
-import {findRiskAssessment, listRiskOpinions} from '../risk/risk-assessment.store.ts'
+import {findRiskAssessment, listAuditorRiskScores} from '../risk/risk-assessment.store.ts'
 import {isRiskAssessmentConcluded} from '../risk/risk-assessment.ts'
 import {
   addAuditable,
@@ -32,7 +32,12 @@ import {
   copyUniverseFromLastYear,
   linkAuditsToArea,
 } from './auditable.actions.ts'
-import {auditableFields, hiddenFiscalYearField, hiddenYearInput, validateAuditableBudget} from './auditable.fields.ts'
+import {
+  auditableFields,
+  buildHiddenYearInput,
+  hiddenFiscalYearField,
+  validateAuditableBudget,
+} from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
 import {type AuditableRow, listAuditableInOtherYears, listYearAuditables} from './auditable.store.ts'
 import {
@@ -44,26 +49,26 @@ import {
   universeYearPath,
 } from './auditable.ts'
 import {
-  auditablesToExport,
   buildAuditableListQuery,
   countAuditables,
   listAuditables,
+  listAuditablesForExport,
   maxCountedAuditables,
   universePageSize,
 } from './auditable-list.store.ts'
 import {listOfficeDutyGroups, type OfficeDutyGroup, officeDutyGroupKeys} from './office-duties.ts'
 import {formatAuditTiming} from './track-record.page.ts'
-import {listAuditAreaLinks, listAuditsAtAreaAgency, readTrackRecords} from './track-record.store.ts'
-import {universeFilters, universePage} from './universe.page.ts'
+import {listAuditAreaLinks, listAuditsAtAreaAgency, loadAuditHistoryLookup} from './track-record.store.ts'
+import {buildAuditUniverseFilters, universePage} from './universe.page.ts'
 import {
   assertUniverseNotFrozen,
-  auditableForms,
+  createAuditableAreaFormGroup,
+  createUniverseYearFormGroup,
   loadRequestedAuditable,
   type UniverseYear,
-  universeYearForms,
 } from './universe-forms.ts'
 import {hasUncopiedAuditables} from './universe-import.store.ts'
-import {universeSheet} from './universe-workbook.ts'
+import {buildAuditUniverseSheet} from './universe-workbook.ts'
 
 const dutiesField = field.custom(
   {kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true},
@@ -85,7 +90,7 @@ const dutyGroupWidget = ({agency, duties}: OfficeDutyGroup, t: Translate) => ({
  * of a single area, whose `:id` would also match this address.
  */
 function officeDutyRoutes(router: Routes, deps: Deps): void {
-  universeYearForms(router, deps)('officeDuties', {
+  createUniverseYearFormGroup(router, deps)('officeDuties', {
     path: `${universePath}/duties`,
     requireOpen: (year) => assertUniverseNotFrozen(deps, year),
     fields: {...hiddenFiscalYearField, ...Object.fromEntries(officeDutyGroupKeys.map((key) => [key, dutiesField]))},
@@ -101,7 +106,7 @@ function officeDutyRoutes(router: Routes, deps: Deps): void {
       const hasOffice = listOfficeDutyGroups(await listAuditableAgencies(deps.db), []).length > 0
       return {
         lead: t(hasOffice ? 'audit.officeDuties.lead' : 'audit.officeDuties.noOffice', {year}),
-        hidden: hiddenYearInput(year),
+        hidden: buildHiddenYearInput(year),
       }
     },
     async run(tx, {unitId}, {year, ...groups}) {
@@ -154,7 +159,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   return universePage(
     {
       rows: await listAuditables(deps.db, ability, asks, {from, limit: universePageSize + 1}),
-      trackOf: await readTrackRecords(deps.db, unit.id),
+      trackOf: await loadAuditHistoryLookup(deps.db, unit.id),
       filter,
       counted: narrowed ? await countAuditables(deps.db, ability, asks, maxCountedAuditables + 1) : (year?.things ?? 0),
       onFirst: from === null,
@@ -177,19 +182,19 @@ async function loadPage(ctx: Ctx, deps: Deps) {
 
 async function loadFilters(ctx: Ctx, deps: Deps) {
   const {filter} = await requestedUniverse(ctx, deps)
-  return universeFilters(filter, await listAuditableAgencies(deps.db), translatorFor(ctx))
+  return buildAuditUniverseFilters(filter, await listAuditableAgencies(deps.db), translatorFor(ctx))
 }
 
 async function loadSheet(ctx: Ctx, deps: Deps) {
   const {caller} = ctx.state
   const {unit, filter, asks} = await requestedUniverse(ctx, deps)
   const fetch = (from: UniverseCursor | null, limit: number) =>
-    auditablesToExport(deps.db, caller.ability, asks, {from, limit})
+    listAuditablesForExport(deps.db, caller.ability, asks, {from, limit})
   const known = {
     agencies: await agenciesById(deps.db),
-    trackOf: await readTrackRecords(deps.db, unit.id),
+    trackOf: await loadAuditHistoryLookup(deps.db, unit.id),
   }
-  const sheet = universeSheet(filter.year, fetch, known, translatorFor(ctx))
+  const sheet = buildAuditUniverseSheet(filter.year, fetch, known, translatorFor(ctx))
   const eventOf = (count: number) => ({
     type: 'audit.universe.exported',
     subject: 'Unit',
@@ -208,9 +213,9 @@ async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
   const model = auditablePage(
     {
       row,
-      track: (await readTrackRecords(deps.db, row.unitId))(row),
+      track: (await loadAuditHistoryLookup(deps.db, row.unitId))(row),
       drafted: await findDraftPlanId(deps.db, row.unitId, row.fiscalYear),
-      opinions: await listRiskOpinions(deps.db, row.id),
+      opinions: await listAuditorRiskScores(deps.db, row.id),
       basis: await loadPlanningBasis(deps.db, row.unitId, row.fiscalYear),
       past: await listAuditableInOtherYears(deps.db, row),
       plans: plans.map(({planId, fiscalYear, what}) => ({fiscalYear, what, href: planPath(planId)})),
@@ -230,8 +235,8 @@ const formLabels = (name: 'new' | 'edit', {fiscalYear: year}: UniverseYear, t: T
 })
 
 function formRoutes(router: Routes, deps: Deps): void {
-  const yearForm = universeYearForms(router, deps)
-  const form = auditableForms(router, deps)
+  const yearForm = createUniverseYearFormGroup(router, deps)
+  const form = createAuditableAreaFormGroup(router, deps)
   const agencyChoice = async (current: string | null) => ({
     agencyId: {options: agencyOptions(await listAuditableAgencies(deps.db), current)},
   })
@@ -250,7 +255,7 @@ function formRoutes(router: Routes, deps: Deps): void {
     requireOpen: (year) => assertUniverseNotFrozen(deps, year),
     fields: {...auditableFields, ...hiddenFiscalYearField},
     widgets: () => agencyChoice(null),
-    page: (year, t) => ({...formLabels('new', year, t), hidden: hiddenYearInput(year.fiscalYear)}),
+    page: (year, t) => ({...formLabels('new', year, t), hidden: buildHiddenYearInput(year.fiscalYear)}),
     check: validateAuditableBudget,
     run: (tx, {unitId}, {year, ...input}) => addAuditable(tx, unitId, year, input),
     redirect: auditablePath,
@@ -284,12 +289,12 @@ function trackRecordRoutes(router: Routes, deps: Deps): void {
     (await listAuditAreaLinks(db, auditable)).map(({engagementId}) => engagementId)
   async function offeredFor(auditable: AuditableRow) {
     const linkedIds = await listLinkedIds(auditable)
-    const counted = (await readTrackRecords(db, auditable.unitId))(auditable).audits.map(({id}) => id)
+    const counted = (await loadAuditHistoryLookup(db, auditable.unitId))(auditable).audits.map(({id}) => id)
     return (await listAuditsAtAreaAgency(db, auditable, linkedIds)).filter(
       ({id}) => linkedIds.includes(id) || !counted.includes(id),
     )
   }
-  auditableForms(router, deps)('track.tie', {
+  createAuditableAreaFormGroup(router, deps)('track.tie', {
     path: `${auditableRoute}/audits`,
     fields: {
       engagements: field.custom(

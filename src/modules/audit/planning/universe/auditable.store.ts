@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import {fiscalYearEndSql} from '#modules/personnel'
-import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
+import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditableLineageId, auditablePath} from './auditable.ts'
 
@@ -37,14 +37,14 @@ const selectAuditablesWithAgency = (db: Reader) =>
     .innerJoin('unit as agency', 'agency.id', 'auditable.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('auditable')
-    .select(agencyColumnsOn(fiscalYearEndSql('auditable.fiscalYear')))
+    .select(selectAgencyColumnsAsOf(fiscalYearEndSql('auditable.fiscalYear')))
 
 export async function visibleAuditable(db: Reader, ability: Ability, id: string): Promise<AuditableRow | undefined> {
   const row = await selectAuditablesWithAgency(db)
     .where('auditable.id', '=', id)
     .where(visible(ability, 'read', 'Auditable', 'auditable'))
     .executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 /** Deletes the risk scores and plan omission reasons of an auditable area that is being removed. */
@@ -87,7 +87,7 @@ export async function filterYearAuditableIds(
  * Recalculates which auditable areas are within the unit's remit, from `fromYear` until the next year that has its own
  * planning criteria (`before`).
  */
-export async function recalculateRemit(
+export async function recalculateAreasWithinRemit(
   db: Writer,
   unitId: string,
   {fromYear, before}: {fromYear: number; before: number | null},
@@ -131,5 +131,5 @@ export async function listYearAuditablesByRisk(db: Reader, unitId: string, year:
     .orderBy('auditable.risk', 'desc')
     .orderBy('auditable.id', 'desc')
     .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }

@@ -2,16 +2,16 @@ import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import type {ExternalFindingSummary, TrackRecord, TrackRecordAudit} from './track-record.ts'
+import type {AuditHistoryEntry, ExternalFindingSummary, TrackRecord} from './track-record.ts'
 
-export const formatAuditTiming = ({fiscalYear, auditedOn}: Omit<TrackRecordAudit, 'open'>, t: Translate): string =>
+export const formatAuditTiming = ({fiscalYear, auditedOn}: Omit<AuditHistoryEntry, 'open'>, t: Translate): string =>
   `${t('audit.year', {year: fiscalYear})} · ${auditedOn ? t('track.ended', {day: auditedOn}) : t('track.underWay')}`
 
 /**
  * Builds two lists for an auditable area's page: the area's audits, and the open findings raised by external audit
  * bodies. Their titles and hyperlinks are shown only if `isNamed` is true.
  */
-export function trackRecordCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
+export function buildAuditHistoryCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
   const found = ({id, title, source, money}: ExternalFindingSummary) => ({
     title: isNamed ? title : t('finding.record'),
     href: isNamed ? findingPath(id) : null,

@@ -88,7 +88,7 @@ async function listAreasInLineages(db: Reader, lineages: string[]): Promise<Audi
   return kin
 }
 
-export const readTrackRecords = cached(async (db: Reader, unitId: string): Promise<TrackRecordLookup> => {
+export const loadAuditHistoryLookup = cached(async (db: Reader, unitId: string): Promise<TrackRecordLookup> => {
   const {others, ...read} = await awaitAll({
     planned: listPlannedAudits(db, unitId),
     tied: listLinkedAudits(db, unitId),

@@ -13,7 +13,7 @@ type TrackedArea = AuditableIdentity & Pick<AuditableTable, 'lastAuditedOn' | 'o
  * An engagement in an area's audit history. `auditedOn` is the end of its fieldwork, and `open` the number of its open
  * findings.
  */
-export type TrackRecordAudit = {id: string; title: string; fiscalYear: number; auditedOn: Day | null; open: number}
+export type AuditHistoryEntry = {id: string; title: string; fiscalYear: number; auditedOn: Day | null; open: number}
 
 /** An unresolved finding raised by an external audit body. `money` is the amount involved, in satang. */
 export type ExternalFindingSummary = {id: string; title: string; source: string; agencyId: string; money: number}
@@ -24,7 +24,7 @@ export type ExternalFindingSummary = {id: string; title: string; source: string;
  * from all years.
  */
 export type TrackRecordSources = {
-  audits: (TrackRecordAudit & {line: string})[]
+  audits: (AuditHistoryEntry & {line: string})[]
   others: (ExternalFindingSummary & {line: string | null})[]
   kin: AuditableIdentity[]
 }
@@ -34,7 +34,7 @@ export type TrackRecord = {
   /** The number of open findings: those entered for earlier years, plus those followed up in Mukda (`followed`). */
   openFindings: number
   followed: number
-  audits: TrackRecordAudit[]
+  audits: AuditHistoryEntry[]
   /**
    * The unresolved findings of external audit bodies about this area. `othersAtAgency` holds such findings about any
    * part of the area's agency.

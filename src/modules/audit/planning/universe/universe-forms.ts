@@ -12,7 +12,7 @@ import {auditablePath, readUniverseFilter, universeYearPath} from './auditable.t
 export type UniverseYear = {unitId: string; fiscalYear: number}
 
 /** Returns the fiscal year from the form body or query string, or else the current fiscal year. */
-export const requestedUniverseYear = (ctx: Ctx, {clock}: Deps): number =>
+export const getRequestedFiscalYear = (ctx: Ctx, {clock}: Deps): number =>
   readUniverseFilter({...ctx.query, ...ctx.state.body}, fiscalYearOf(clock.today())).year
 
 export const universeCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
@@ -32,18 +32,18 @@ export async function assertUniverseNotFrozen({db}: Deps, {unitId, fiscalYear}: 
   if ((await findRiskAssessment(db, unitId, fiscalYear))?.frozenAt) throw conflict('audit.problem.frozen')
 }
 
-export const universeYearForms = (router: Routes, deps: Deps) =>
+export const createUniverseYearFormGroup = (router: Routes, deps: Deps) =>
   formGroup<UniverseYear>(router, deps, {
     messages: 'audit',
     keyOf: (name) => `audit.${name}`,
     async load(ctx) {
       const unit = await requireOwnAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
-      return {unitId: unit.id, fiscalYear: requestedUniverseYear(ctx, deps)}
+      return {unitId: unit.id, fiscalYear: getRequestedFiscalYear(ctx, deps)}
     },
     above: universeCrumbs,
   })
 
-export const auditableForms = (router: Routes, deps: Deps) =>
+export const createAuditableAreaFormGroup = (router: Routes, deps: Deps) =>
   formGroup<AuditableRow>(router, deps, {
     messages: 'audit',
     keyOf: (name) => name,

@@ -12,10 +12,10 @@ import {
 import {type Ctx, confirmButton, formGroup, idParam, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import type {UniverseImportTable} from '../../tables.ts'
-import {hiddenFiscalYearField, hiddenYearInput} from './auditable.fields.ts'
+import {buildHiddenYearInput, hiddenFiscalYearField} from './auditable.fields.ts'
 import {universePath, universeYearPath} from './auditable.ts'
 import {maxUniverseImportRows, universeColumns} from './universe-columns.ts'
-import {requestedUniverseYear, universeCrumbs} from './universe-forms.ts'
+import {getRequestedFiscalYear, universeCrumbs} from './universe-forms.ts'
 import {
   applyUniverseImport,
   countUniverseImportOutcomes,
@@ -42,12 +42,12 @@ export function universeImportRoutes(router: Routes, deps: Deps): void {
     path,
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'draft', 'Auditable')) throw forbidden()
-      return {fiscalYear: requestedUniverseYear(ctx, deps)}
+      return {fiscalYear: getRequestedFiscalYear(ctx, deps)}
     },
     requireOpen: (_, {state}) => requireOwnAuditUnit(deps.db, state.caller.ability, 'draft', 'Auditable'),
     fields: {file: tableUploadField('audit.import.file', maxUniverseImportRows), ...hiddenFiscalYearField},
     lead: ({fiscalYear}) => ({year: fiscalYear, columns: universeColumns.map(({heading}) => heading).join(', ')}),
-    page: ({fiscalYear}) => ({hidden: hiddenYearInput(fiscalYear)}),
+    page: ({fiscalYear}) => ({hidden: buildHiddenYearInput(fiscalYear)}),
     view: 'table-upload',
     model: async (_, {page}) => ({...(await page()), example: `${path}/example.xlsx`}),
     ...buildImportFormOptions(deps, 'universe', (_, {year}: {year: number}) => ({year: String(year)})),

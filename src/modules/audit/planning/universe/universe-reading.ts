@@ -5,14 +5,14 @@ import {
   buildVocabulary,
   cleanCell,
   decodeRowPosition,
+  type ImportTableDefinition,
   type ParsedTable,
-  type TableForm,
   type TableRow,
   type Vocabulary,
 } from '#lib/tables'
-import {type ColumnProblem, collectColumnProblems, differingFields, noteExistingRow} from '#services/imports'
+import {type ColumnProblem, collectColumnProblems, listDifferingFields, noteExistingRow} from '#services/imports'
 import {rowSchema} from '#web'
-import {zodProblems} from '#web/fields'
+import {zodErrorToFieldErrors} from '#web/fields'
 import type {Agency} from '../../agencies.ts'
 import {budgetSources} from '../plan/planning-basis.ts'
 import {type AuditableInput, auditableFields, validateAuditableBudget} from './auditable.fields.ts'
@@ -36,7 +36,7 @@ export type UniverseImportRow = {row: number; sheet?: string; name: string; agen
  * Builds the accepted values of an import column from their Thai and English labels, because an export can be in either
  * language.
  */
-export const translatedVocabulary = (key: string, values: readonly string[]): Vocabulary =>
+export const buildBilingualVocabulary = (key: string, values: readonly string[]): Vocabulary =>
   buildVocabulary(
     key,
     values.map((value) => ({
@@ -46,7 +46,7 @@ export const translatedVocabulary = (key: string, values: readonly string[]): Vo
     })),
   )
 
-export function buildUniverseTableForm(units: Vocabulary): TableForm<UniverseField> {
+export function buildUniverseTableForm(units: Vocabulary): ImportTableDefinition<UniverseField> {
   /**
    * Resolves an agency name. The sheet has no separate column for groups, so a group name that several offices share
    * must be written with its office.
@@ -60,8 +60,8 @@ export function buildUniverseTableForm(units: Vocabulary): TableForm<UniverseFie
     agencyId: {...units, read},
     // A heading row inside the spreadsheet may name the agency of the rows below it, but is never read as their type of
     // auditable area. If the sheet gives no types, the user is asked to choose one type for all rows.
-    kind: {...translatedVocabulary('audit.auditable.kind', auditableKinds), inLine: () => []},
-    budgetSource: translatedVocabulary('audit.source', budgetSources),
+    kind: {...buildBilingualVocabulary('audit.auditable.kind', auditableKinds), inLine: () => []},
+    budgetSource: buildBilingualVocabulary('audit.source', budgetSources),
   }
   const columns = columnsRead.map((column) => ({...column, kind: labels[column.field] ?? column.kind}))
   return {name: 'universe', maxRows: maxUniverseImportRows, columns}
@@ -98,7 +98,7 @@ export function parseUniverseTable(
     const problems = collectColumnProblems(
       row,
       columnsRead,
-      error ? zodProblems(error) : seen.has(auditableIdentityKey(data)) ? [duplicateRowProblem] : [],
+      error ? zodErrorToFieldErrors(error) : seen.has(auditableIdentityKey(data)) ? [duplicateRowProblem] : [],
     )
     if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
     const input = {
@@ -112,7 +112,7 @@ export function parseUniverseTable(
         reading,
         {place: row.place, name: payload.name},
         columnsRead,
-        differingFields({...input, name: null}, stored),
+        listDifferingFields({...input, name: null}, stored),
       )
     return {...payload, outcome: stored ? 'same' : 'new', input}
   })

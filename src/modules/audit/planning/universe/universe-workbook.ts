@@ -2,7 +2,7 @@
 // accepts the same columns.
 
 import type {Translate} from '#core'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import type {Agency} from '../../agencies.ts'
 import type {UniverseCursor} from './auditable.ts'
@@ -17,8 +17,13 @@ type Fetch = (from: UniverseCursor | null, limit: number) => Promise<ExportedAud
 type Lookups = {agencies: ReadonlyMap<string, Agency>; trackOf: TrackRecordLookup}
 
 /** The items of a year as a sheet, read in batches in the order of the list. */
-export function universeSheet(year: number, fetch: Fetch, known: Lookups, t: Translate): Omit<Sheet, 'eventOf'> {
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+export function buildAuditUniverseSheet(
+  year: number,
+  fetch: Fetch,
+  known: Lookups,
+  t: Translate,
+): Omit<Sheet, 'eventOf'> {
+  async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
     for (let from: UniverseCursor | null = null; ; ) {
       const some: ExportedAuditable[] = await fetch(from, batchSize)
       for (const row of some) yield buildRowCells(row, known, t)
@@ -37,7 +42,7 @@ export function universeSheet(year: number, fetch: Fetch, known: Lookups, t: Tra
   return {name, sheet: t('audit.year', {year}), headings, widths, rows: rows(), count: null}
 }
 
-function buildRowCells(row: ExportedAuditable, {agencies, trackOf}: Lookups, t: Translate): WrittenCell[] {
+function buildRowCells(row: ExportedAuditable, {agencies, trackOf}: Lookups, t: Translate): ExportCellValue[] {
   const {lastAuditedOn, openFindings, followed, others, othersAtAgency} = trackOf(row)
   return [
     agencies.get(row.agencyId)?.name ?? '',

@@ -62,7 +62,7 @@ function makeFrame({filter, years, counted, agencies}: UniversePageData, {abilit
       year: filter.year,
     }),
     ...auditTabs('universe', ability, t),
-    years: yearLinks(universePath, filter.year, years),
+    years: buildFiscalYearTabs(universePath, filter.year, years),
     search: {
       action: universePath,
       q: filter.text ?? '',
@@ -117,7 +117,7 @@ export function universePage(read: UniversePageData, reader: PageReader) {
 }
 
 /** Builds tabs for the fiscal years with data, the requested year and the following year. */
-export function yearLinks(path: string, current: number, known: readonly number[]) {
+export function buildFiscalYearTabs(path: string, current: number, known: readonly number[]) {
   const all = [...new Set([...known, current, Math.max(current, ...known) + (known.includes(current) ? 1 : 0)])]
   return all
     .sort((a, b) => b - a)
@@ -181,7 +181,7 @@ function buildFilterChips(filter: UniverseFilter, agencies: ReadonlyMap<string, 
   ]
 }
 
-export function universeFilters(filter: UniverseFilter, agencies: Agency[], t: Translate) {
+export function buildAuditUniverseFilters(filter: UniverseFilter, agencies: Agency[], t: Translate) {
   const {year, text, ...chosen} = filter
   const place = {
     list: t('audit.universe.title'),

@@ -26,7 +26,7 @@ function measureBadge({doneOn, dueOn}: IntegrityMeasure, today: Day, t: Translat
     : {tone: 'neutral', label: t('measure.state.open')}
 }
 
-export const itaResultFacts = (result: ItaResult, t: Translate) =>
+export const buildItaScoreDetails = (result: ItaResult, t: Translate) =>
   itaScoreParts.map((part) => fact(t(`measure.field.${part}`), formatItaScore(result[part])))
 
 type MeasurePageData = {
@@ -57,7 +57,7 @@ export function measuresPage({year, rows, result, mayKeep, today}: MeasurePageDa
     })),
     result: {
       title: t('measure.resultOf', {year: year - 1}),
-      facts: result ? itaResultFacts(result, t) : null,
+      facts: result ? buildItaScoreDetails(result, t) : null,
       analysis: result?.analysis ?? null,
       edit: mayKeep ? itaResultPath(year - 1) : null,
     },

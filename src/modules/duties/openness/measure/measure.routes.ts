@@ -18,7 +18,7 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {optionalBaht, problemAt, requiredText} from '#web/fields'
+import {buildFieldError, optionalBaht, requiredText} from '#web/fields'
 import {removalFields, validateRemovalReason} from '../../forms.ts'
 import {recordItaResult, removeItaResult} from './measure.actions.ts'
 import {integrityMeasureCrumbs, measuresPage} from './measure.page.ts'
@@ -66,7 +66,7 @@ function validateMeasure(
     result: doneOn && !result,
   }
   return Object.entries(wrong).flatMap(([name, is]) =>
-    is ? [problemAt(name, `measure.problem.${name}`, {from, until})] : [],
+    is ? [buildFieldError(name, `measure.problem.${name}`, {from, until})] : [],
   )
 }
 

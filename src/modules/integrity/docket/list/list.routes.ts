@@ -1,6 +1,6 @@
 import type {Ability, Deps, Translate} from '#core'
 import {notFound} from '#lib'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf} from '#thai'
 import {buildPager, type Ctx, formModel, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
 import {docketStateBadge} from '../docket.page.ts'
@@ -114,7 +114,9 @@ async function loadList(ctx: Ctx, deps: Deps, list: DocketListName) {
   if (!canListDockets(ability)) throw notFound()
   const params = parseDocketListQuery(list, parseQueryParams(ctx))
   const t = translatorFor(ctx)
-  const arranged = await arrangeList(ctx, docketListSource(deps.db, ability, params, t), {pageSize: docketPageSize})
+  const arranged = await applyListSortAndGrouping(ctx, docketListSource(deps.db, ability, params, t), {
+    pageSize: docketPageSize,
+  })
   const found = arranged.rows ? {rows: arranged.rows, more: false} : await listDocketsOnPage(deps.db, ability, params)
   return arranged.complete(docketsPage(found, params, ability, deps.clock.today(), t))
 }

@@ -6,7 +6,7 @@ import {loadRuleDeadlines} from '#modules/compliance'
 import {noteLateEntry, restoreLatestPaperEntry} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {checkFilingTimeliness, describeFilingTimeliness} from '../../appeal/appeal.ts'
 import {retractDocketSteps} from '../../correction/correction.actions.ts'
 import {syncInquiryMembers} from '../../inquiry/member-sync.ts'
@@ -110,10 +110,12 @@ export const docketCorrectionForm = definePeopleForm({
     if (isRead && Object.keys(changes).length === 0) return [docketFormProblem('title', 'unchanged')]
     if (!changes.receivedOn && !changes.originOn) return []
     const {receivedOn, originOn} = {...readStoredValues(at), ...changes}
-    if (receivedOn > at.today) return [problemAt('receivedOn', 'docket.problem.notYet')]
+    if (receivedOn > at.today) return [buildFieldError('receivedOn', 'docket.problem.notYet')]
     const passed = at.steps.find(({kind, onDay}) => onDay < receivedOn && !stepsIgnoredForReceiptDate.includes(kind))
     return [
-      ...(passed ? [problemAt('receivedOn', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})] : []),
+      ...(passed
+        ? [buildFieldError('receivedOn', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})]
+        : []),
       ...(originOn && originOn > receivedOn ? [docketFormProblem('originOn', 'afterReceipt')] : []),
     ]
   },

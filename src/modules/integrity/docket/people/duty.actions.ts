@@ -10,10 +10,10 @@ import {isBarredFromDocket, isSameDocketPerson, loadBarReasons} from '../concern
 import {docketDuties} from '../docket.store.ts'
 import {fallbackCaseManagerRole} from '../docket.ts'
 import {listOfficeHolderAccounts} from '../guard.store.ts'
-import {assignDocketDuty, endDocketDuty, refreshDocketAccess} from '../guard.ts'
+import {assignPersonToDocket, endDocketAssignment, refreshDocketAccess} from '../guard.ts'
 import {lockDocket} from '../lock.ts'
 import type {DocketDutyTable, PersonReference} from '../tables.ts'
-import {listDutiesAwaitingConfirmation} from './people.store.ts'
+import {listAssignmentsWithUnconfirmedAccount} from './people.store.ts'
 import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
 import {
   buildPersonChoiceFields,
@@ -23,7 +23,7 @@ import {
   validateChosenPerson,
 } from './person-choice.ts'
 
-export const isDocketDutyExpired = ({untilOn}: DocketDutyTable, today: string): boolean =>
+export const isDocketAssignmentExpired = ({untilOn}: DocketDutyTable, today: string): boolean =>
   untilOn !== null && untilOn < today
 
 const validateAssignee = (at: DocketStepContext, input: PersonChoice, duty: DocketDutyTable['duty']) =>
@@ -32,7 +32,9 @@ const validateAssignee = (at: DocketStepContext, input: PersonChoice, duty: Dock
     if (why) return docketFormProblem(field, 'concerned', {name: person.name, why})
     const hasIt = at.duties.some(
       (existing) =>
-        existing.duty === duty && isSameDocketPerson(existing, person) && !isDocketDutyExpired(existing, at.today),
+        existing.duty === duty &&
+        isSameDocketPerson(existing, person) &&
+        !isDocketAssignmentExpired(existing, at.today),
     )
     return hasIt && docketFormProblem(field, 'assignedAlready', {name: person.name})
   })
@@ -44,7 +46,7 @@ export const assignOfficerForm = definePeopleForm({
   asks: (at) => buildPersonChoiceFields(at, ['hr-officer']),
   problems: (at, input) => validateAssignee(at, input, 'officer'),
   act: async (tx, at, input) =>
-    assignDocketDuty(tx, at, (await resolveChosenPerson(at, input)) as PersonReference, 'officer'),
+    assignPersonToDocket(tx, at, (await resolveChosenPerson(at, input)) as PersonReference, 'officer'),
 })
 
 /**
@@ -57,7 +59,7 @@ const needsFallbackVerifier = async (at: DocketStepContext): Promise<boolean> =>
     (one) => one.holds.includes(fallbackCaseManagerRole) && isBarredFromDocket(at, one),
   )
 
-export const addReaderForm = definePeopleForm({
+export const grantDocketReadAccessForm = definePeopleForm({
   name: 'reader',
   path: 'readers/new',
   by: 'assign',
@@ -84,9 +86,9 @@ export const addReaderForm = definePeopleForm({
     ]
   },
   async act(tx, at, {letter, untilOn, ...input}) {
-    for (const duty of at.duties) if (isDocketDutyExpired(duty, at.today)) await endDocketDuty(tx, at, duty)
+    for (const duty of at.duties) if (isDocketAssignmentExpired(duty, at.today)) await endDocketAssignment(tx, at, duty)
     const person = (await resolveChosenPerson(at, input)) as PersonReference
-    await assignDocketDuty(tx, await lockDocket(tx, at.docket.id), {...person, letter, untilOn}, 'reader')
+    await assignPersonToDocket(tx, await lockDocket(tx, at.docket.id), {...person, letter, untilOn}, 'reader')
   },
 })
 
@@ -99,7 +101,7 @@ export const endAssignmentForm = definePeopleForm({
   async act(tx, at, {reason}) {
     const duty = requireRowInList(at.duties, at.row)
     if (duty.duty === 'investigator') throw conflict('dockets.problem.byOrder')
-    await endDocketDuty(tx, at, duty, reason)
+    await endDocketAssignment(tx, at, duty, reason)
     await refreshAccessAndAssertStaffed(tx, at)
   },
 })
@@ -115,10 +117,10 @@ export const confirmAssigneeAccountForm = definePeopleForm({
   about: ({duties, row}) => requireRowInList(duties, row).name,
   asks: () => ({reason: ask.text(240, {label: 'dockets.field.checked'})}),
   async act(tx, {docket, row}, {reason}) {
-    const here = await listDutiesAwaitingConfirmation(tx.db, tx.ability, {docketId: docket.id})
+    const here = await listAssignmentsWithUnconfirmedAccount(tx.db, tx.ability, {docketId: docket.id})
     const {accountId} = here.find(({id}) => id === row) ?? {}
     if (!accountId) throw conflict('dockets.problem.nothingToAdmit')
-    for (const {id, docketId} of await listDutiesAwaitingConfirmation(tx.db, tx.ability, {accountId})) {
+    for (const {id, docketId} of await listAssignmentsWithUnconfirmedAccount(tx.db, tx.ability, {accountId})) {
       const {unitId} = (await lockDocket(tx, docketId)).docket
       await docketDuties.change(tx, await docketDuties.locked(tx, id, null), {accountId, restedOn: null}, 'admitted', {
         unitId,

@@ -1,6 +1,6 @@
 // The docket page's section on people: who is assigned, who is barred, and links to the forms that change this.
 
-import {searchText} from '#thai'
+import {buildNormalisedSearchText} from '#thai'
 import {hasAccusedBeenServed} from '../../own/own.ts'
 import {collectOfficialIds, isBarredFromDocket, isSameDocketPerson, mentionsFullName} from '../concern.ts'
 import {listDocketOfficeHolders} from '../guard.store.ts'
@@ -15,14 +15,14 @@ import {
 import {addBarForm, docketRecusalForm, isAccused, liftBarForm} from './bar.actions.ts'
 import {canReinstateDocket, docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
 import {
-  addReaderForm,
   assignOfficerForm,
   confirmAssigneeAccountForm,
   endAssignmentForm,
-  isDocketDutyExpired,
+  grantDocketReadAccessForm,
+  isDocketAssignmentExpired,
 } from './duty.actions.ts'
 import {canRewordDocket, canWithdrawDocket, docketRewordingForm, docketWithdrawalForm} from './entry.actions.ts'
-import {listDutiesAwaitingConfirmation, listOpenOfficialAccounts} from './people.store.ts'
+import {listAssignmentsWithUnconfirmedAccount, listOpenOfficialAccounts} from './people.store.ts'
 import {type PeopleForm, peopleFormPath} from './people.ts'
 
 /** Creates a function that returns a form's link if `when` is truthy and the user may use the form. */
@@ -38,7 +38,7 @@ const createFormLinker =
  * account appears only after a document has been served on that person. Confirming means contacting the accused, who
  * must not learn of the case any earlier.
  */
-export async function accusedActions(reading: DocketPageContext) {
+export async function buildAccusedActionLinks(reading: DocketPageContext) {
   const {opened, deps} = reading
   const link = createFormLinker(reading)
   const served = opened.accused.filter((who) => opened.allowed.edit && hasAccusedBeenServed({...opened, who}))
@@ -67,7 +67,7 @@ async function listMentionedOfficeHolders({opened, deps}: DocketPageContext): Pr
     kind === 'statement' || kind === 'heard' ? (text ?? []) : [],
   )
   if (statements.length === 0 || !opened.allowed.assign) return []
-  const written = searchText(...statements)
+  const written = buildNormalisedSearchText(...statements)
   const watchers = await listDocketOfficeHolders(deps.db, deps.clock.today())
   return watchers
     .filter((one) => mentionsFullName(written, one) && !isBarredFromDocket(opened, one))
@@ -78,10 +78,12 @@ export const docketPeopleSection: DocketSection = async (reading) => {
   const {opened, deps, caller, t} = reading
   const {docket, allowed} = opened
   const link = createFormLinker(reading)
-  const duties = opened.duties.filter((duty) => !isDocketDutyExpired(duty, deps.clock.today()))
+  const duties = opened.duties.filter((duty) => !isDocketAssignmentExpired(duty, deps.clock.today()))
   const isShut = duties.some(({accountId, restedOn}) => accountId === null || restedOn !== null)
   const toAdmit =
-    isShut && allowed.assign ? await listDutiesAwaitingConfirmation(deps.db, caller.ability, {docketId: docket.id}) : []
+    isShut && allowed.assign
+      ? await listAssignmentsWithUnconfirmedAccount(deps.db, caller.ability, {docketId: docket.id})
+      : []
   const barred = opened.bars
     .filter((bar) => bar.liftedReason === null && !isAccused(opened, bar))
     .filter((bar, at, all) => all.findIndex((other) => other === bar || isSameDocketPerson(other, bar)) === at)
@@ -110,7 +112,7 @@ export const docketPeopleSection: DocketSection = async (reading) => {
       ways: link(liftBarForm, true, id),
     })),
     mentioned: names.length > 0 ? t('dockets.mentioned', {names: names.join(', ')}) : null,
-    assigning: [...link(assignOfficerForm, true), ...link(addReaderForm, true)],
+    assigning: [...link(assignOfficerForm, true), ...link(grantDocketReadAccessForm, true)],
     barring: [...link(addBarForm, true), ...link(docketRecusalForm, true)],
   }
   return {view: 'integrity/docket/_people', model}

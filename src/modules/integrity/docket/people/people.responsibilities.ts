@@ -4,7 +4,7 @@ import {type Ability, can} from '#core'
 import {conflict} from '#lib'
 import type {ResponsibilityHolder, ResponsibilityKind} from '#services/handover'
 import type {Day} from '#thai'
-import {listCustodianCandidates, nameCustodian} from '../../complainant/complainant.actions.ts'
+import {appointIdentityCustodian, listCustodianCandidates} from '../../complainant/complainant.actions.ts'
 import {buildStepContext} from '../../step/step-write.ts'
 import {loadDossiers} from '../docket.store.ts'
 import {docketPath, docketSubject} from '../docket.ts'
@@ -70,7 +70,7 @@ const custodian: ResponsibilityKind = {
     const candidates = listCustodianCandidates(await lockDocketForAction(tx, id, 'assign'), tx.actor.accountId)
     const [accountId] = candidates.find(([each]) => each === to?.accountId) ?? []
     if (!accountId) throw conflict('dockets.problem.cannotGuard')
-    await nameCustodian(tx, id, accountId)
+    await appointIdentityCustodian(tx, id, accountId)
   },
 }
 

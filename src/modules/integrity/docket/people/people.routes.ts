@@ -1,16 +1,21 @@
 import {assertUnchanged, type Deps} from '#core'
 import type {Ctx, Fields, Routes} from '#web'
-import {docketConsequences} from '../../correction/consequences.ts'
+import {createDocketCorrectionPreview} from '../../correction/consequences.ts'
 import {memberAccountConfirmationForm} from '../../resolution/admission.ts'
 import {getInitialAnswers, parseStepAnswers, questionsToFields} from '../../step/step-form.ts'
 import {buildStepContext} from '../../step/step-write.ts'
 import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket-form.ts'
 import {lockDocketForAction, requireDocket} from '../lock.ts'
-import {alertNewBars} from '../oversight.ts'
+import {raiseAlertsForNewAccessBars} from '../oversight.ts'
 import {addAccusedForm, addOutsideAccusedForm, confirmAccusedAccountForm, removeAccusedForm} from './accused.actions.ts'
 import {addBarForm, docketRecusalForm, liftBarForm} from './bar.actions.ts'
 import {docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
-import {addReaderForm, assignOfficerForm, confirmAssigneeAccountForm, endAssignmentForm} from './duty.actions.ts'
+import {
+  assignOfficerForm,
+  confirmAssigneeAccountForm,
+  endAssignmentForm,
+  grantDocketReadAccessForm,
+} from './duty.actions.ts'
 import {docketRewordingForm, docketWithdrawalForm} from './entry.actions.ts'
 import {peopleFormPath, throwIfProblems} from './people.ts'
 
@@ -31,7 +36,7 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
   for (const each of [
     ...accusedAndEntryForms,
     assignOfficerForm,
-    addReaderForm,
+    grantDocketReadAccessForm,
     endAssignmentForm,
     confirmAssigneeAccountForm,
     addBarForm,
@@ -50,7 +55,7 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
       adapt: async (at) => questionsToFields(await each.asks(at), `dockets.${each.name}`),
       values: async (at) => getInitialAnswers(await each.asks(at)),
       version: ({docket}) => each.versioned && docket.version,
-      ...(each.isCorrection && {follows: docketConsequences(deps)}),
+      ...(each.isCorrection && {follows: createDocketCorrectionPreview(deps)}),
       lead: (at) => ({name: each.about?.(at) ?? ''}),
       page: (_, t) => ({verb: t(`dockets.${each.name}.title`)}),
       async run(tx, {docket: {id}, row}, _, {version, ctx}) {
@@ -60,7 +65,7 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
         const {answers, problems} = await parseStepAnswers(await each.asks(at), ctx.state.body)
         throwIfProblems([...problems, ...((await each.problems?.(at, answers)) ?? [])])
         await each.act(tx, at, answers)
-        await alertNewBars(tx, at, {byHand: each === addBarForm})
+        await raiseAlertsForNewAccessBars(tx, at, {byHand: each === addBarForm})
         return canStillReadDocket(tx, id)
       },
       ...redirectByDocketAccess(() => `dockets.${each.name}.said`),

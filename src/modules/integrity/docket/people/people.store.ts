@@ -36,7 +36,7 @@ const selectUnconfirmedDuties = (db: Reader, assigned: SqlCondition) =>
     .where('account.closedAt', 'is', null)
     .where(assigned)
 
-export const listDutiesAwaitingConfirmation = (
+export const listAssignmentsWithUnconfirmedAccount = (
   db: Reader,
   ability: Ability,
   of: {docketId: string} | {accountId: string},

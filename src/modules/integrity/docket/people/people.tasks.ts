@@ -1,5 +1,5 @@
 import type {Caller, Deps} from '#core'
-import {countTask, type Task} from '#services/tasks'
+import {buildSummaryTask, type Task} from '#services/tasks'
 import {docketPath} from '../docket.ts'
 import {docketsWithoutCustodian, listAssigneesAwaitingConfirmation} from './people.store.ts'
 
@@ -10,10 +10,10 @@ import {docketsWithoutCustodian, listAssigneesAwaitingConfirmation} from './peop
 export async function accountConfirmationTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const waiting = await listAssigneesAwaitingConfirmation(db, ability)
   const href = `${docketPath(waiting[0]?.docketId ?? '')}#duties`
-  return countTask('dockets.admission.tile', waiting.length, href)
+  return buildSummaryTask('dockets.admission.tile', waiting.length, href)
 }
 
 export async function custodianTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const dockets = await docketsWithoutCustodian(db, ability)
-  return countTask('complainant.custodian.title', dockets.length, docketPath(dockets[0]?.id ?? ''))
+  return buildSummaryTask('complainant.custodian.title', dockets.length, docketPath(dockets[0]?.id ?? ''))
 }

@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {caseManagerRoles, fallbackCaseManagerRole} from '../docket.ts'
-import {expiredDutyCondition} from '../duty-over.store.ts'
+import {expiredAssignmentCondition} from '../duty-over.store.ts'
 
 const batchSize = 250
 
@@ -54,7 +54,7 @@ export const listFallbackManagerGrants = (db: Reader) =>
     .execute()
 
 /** Whether any of these mandates or accounts belongs to an office that can receive dockets or their documents. */
-export async function involvesDocketOffice(
+export async function affectsDocketHandlingPosition(
   db: Reader,
   mandateIds: string[],
   accountIds: string[],
@@ -94,11 +94,11 @@ const openDuties = (db: Reader) =>
     .where('docketDuty.endedOn', 'is', null)
 
 /** Lists the active docket assignments that give access to these accounts. */
-export const listActiveDocketDuties = (db: Reader, accountIds: string[]) =>
+export const listActiveDocketAssignments = (db: Reader, accountIds: string[]) =>
   openDuties(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
 
-export const listExpiredDocketDuties = (db: Reader, day: Day) =>
-  openDuties(db).where(expiredDutyCondition(db, day)).execute()
+export const listExpiredDocketAssignments = (db: Reader, day: Day) =>
+  openDuties(db).where(expiredAssignmentCondition(db, day)).execute()
 
 export const listAccusedByAccounts = (db: Reader, accountIds: string[]) =>
   db

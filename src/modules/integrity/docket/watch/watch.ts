@@ -12,12 +12,12 @@ import {hrStaffRoles} from '../duty-over.store.ts'
 import {listDocketOfficeHolders, listRegisteredOfficeHolders} from '../guard.store.ts'
 import {chooseCaseManagerRole, isBlockedByDocketBar, refreshDocketAccess} from '../guard.ts'
 import {
-  involvesDocketOffice,
+  affectsDocketHandlingPosition,
   listAccusedByAccounts,
-  listActiveDocketDuties,
+  listActiveDocketAssignments,
   listBarsCausedBy,
   listEntryOfficialIds,
-  listExpiredDocketDuties,
+  listExpiredDocketAssignments,
   listFallbackManagerGrants,
   listRoleGrantsByIds,
   loadDocketBatch,
@@ -59,7 +59,10 @@ async function* findDocketsNeedingRefresh(
   }
 }
 
-async function suspendDuties(tx: Tx, assignments: Awaited<ReturnType<typeof listActiveDocketDuties>>): Promise<void> {
+async function suspendDuties(
+  tx: Tx,
+  assignments: Awaited<ReturnType<typeof listActiveDocketAssignments>>,
+): Promise<void> {
   for (const {unitId, ...duty} of assignments)
     await docketDuties.change(tx, duty, {restedOn: tx.today}, 'duty-rested', {unitId})
   if (assignments.length > 0) await invalidateAllAbilities(tx)
@@ -71,7 +74,7 @@ async function suspendDuties(tx: Tx, assignments: Awaited<ReturnType<typeof list
  */
 async function suspendAccountAccess(tx: Tx, accountIds: string[]): Promise<void> {
   if (accountIds.length === 0) return
-  await suspendDuties(tx, await listActiveDocketDuties(tx.db, accountIds))
+  await suspendDuties(tx, await listActiveDocketAssignments(tx.db, accountIds))
   for (const {unitId, ...row} of await listAccusedByAccounts(tx.db, accountIds))
     await accusedRows.change(tx, row, {accountId: null}, 'duty-rested', {unitId})
 }
@@ -84,7 +87,7 @@ async function suspendFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof l
     (await selectRoleHolders(tx.db, hrStaffRoles, tx.today).execute()).map(({accountId}) => accountId),
   )
   const gone = lost.map(({accountId}) => accountId).filter((id) => !still.has(id))
-  const duties = await listActiveDocketDuties(tx.db, ['', ...gone])
+  const duties = await listActiveDocketAssignments(tx.db, ['', ...gone])
   await suspendDuties(
     tx,
     duties.filter(({duty}) => duty === 'officer'),
@@ -138,7 +141,7 @@ export async function syncDocketAccess(tx: Tx, events: readonly RecordedEvent[])
     // Merging personnel files can show that a docket concerns any of its readers, so all dockets are checked.
     idsOf(/^personnel\.former-file\.merged$/).length > 0 ||
     grants.some(({role}) => caseManagerRoles.some((desk) => desk === role)) ||
-    (await involvesDocketOffice(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
+    (await affectsDocketHandlingPosition(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
   if (ofOffice || accountIds.length + entryIds.length > 0) {
     const registered = await listRegisteredOfficeHolders(tx.db, tx.today)
     const watchers = await listDocketOfficeHolders(tx.db, tx.today, registered)
@@ -160,7 +163,7 @@ export const refreshAllDocketAccess: JobRunner = async (deps, {caller, signal}) 
   const {db} = deps
   const today = deps.clock.today()
   await transact(deps, caller, async (tx) => {
-    const over = await listExpiredDocketDuties(tx.db, today)
+    const over = await listExpiredDocketAssignments(tx.db, today)
     for (const {unitId, ...duty} of over) await docketDuties.change(tx, duty, {endedOn: today}, 'duty-ended', {unitId})
     if (over.length > 0) await invalidateAllAbilities(tx)
   })

@@ -2,21 +2,21 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {field, type VersionedInput} from '#web'
-import {fullWeight, weightPlaces} from '../../decimal.ts'
+import {fullWeight, weightDecimalPlaces} from '../../decimal.ts'
 import {optionalDecimal} from '../../decimal-field.ts'
-import {rowKeys} from '../../forms.ts'
+import {buildNumberedRowKeys} from '../../forms.ts'
 import {assertValidAnnouncementNumber, lockEditableAppraisalRound} from '../../round/round.actions.ts'
-import {parseRatingBands, roundRecord} from '../../round/round.ts'
+import {parseRatingBands, toAppraisalRoundRecordRef} from '../../round/round.ts'
 import type {RatingBand} from '../../round/scheme.ts'
 import {honoursAnnouncementTemplate} from './honours.paper.ts'
-import {appraisalHonours, lockHonours} from './honours.store.ts'
+import {lockTopRatingsAnnouncement, topRatingsAnnouncements} from './honours.store.ts'
 
-const limits = {places: weightPlaces, min: 0, max: fullWeight}
+const limits = {places: weightDecimalPlaces, min: 0, max: fullWeight}
 
 /** Builds one form row per rating band, in order, for its salary increase percentage. */
 export const buildIncreasePercentRows = (bands: readonly RatingBand[]) =>
   field.rows({
-    keys: rowKeys(bands.length),
+    keys: buildNumberedRowKeys(bands.length),
     nameOf: (_, key) => `percent${key}`,
     fieldsOf: () => ({percent: field.custom({kind: 'text', optional: true, max: 8}, optionalDecimal(limits))}),
   })
@@ -44,7 +44,7 @@ export async function publishHonours(
   if (published.publishedOn > tx.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
   if (published.publishedOn < round.toldOn)
     throw invalidField('publishedOn', 'appraisal.problem.beforeTold', {day: round.toldOn})
-  const before = await lockHonours(tx.db, roundId)
+  const before = await lockTopRatingsAnnouncement(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (published.number && published.number !== before?.number)
     await assertValidAnnouncementNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})
@@ -52,12 +52,12 @@ export async function publishHonours(
     .map(({grade}, at) => ({grade, percent: rows[at]?.percent ?? null}))
     .filter(({percent}) => percent !== null)
   const input = {roundId, ...published, percents: JSON.stringify(percents)}
-  await appraisalHonours.put(tx, before, input, 'names-published', {unitId: round.unitId})
+  await topRatingsAnnouncements.put(tx, before, input, 'names-published', {unitId: round.unitId})
   await archiveIssuedDocument(tx, deps, honoursAnnouncementTemplate, roundId, {on: published.publishedOn})
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: honoursAnnouncementTemplate.name, subjectId: roundId, record: roundRecord(round)},
+    {kind: honoursAnnouncementTemplate.name, subjectId: roundId, record: toAppraisalRoundRecordRef(round)},
     {scan, signerChanges},
   )
 }

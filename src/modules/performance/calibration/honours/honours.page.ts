@@ -5,13 +5,13 @@ import {fullName} from '#thai'
 import {buildPager, fact, pageHead, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import type {AppraisalRoundRow} from '../../round/round.store.ts'
-import {appraisalsPath, getRoundScheme, roundName, roundPath, roundSubject} from '../../round/round.ts'
+import {appraisalsPath, formatAppraisalRoundName, getRoundScheme, roundPath, roundSubject} from '../../round/round.ts'
 import {buildCalibrationTabs, type CalibrationUnitDirectory, findOfficeLabel, honoursPath} from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
 import {type CalibrationContext, canSeeRoundScores} from '../round-selection.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 import type {TopRatedOfficialRow} from './honours.store.ts'
-import {honoursPrintPath, honoursPublicationPath, parseHonoursPercents, publishedGrades} from './honours.ts'
+import {honoursPrintPath, honoursPublicationPath, parseAnnouncedRaisePercents, publishedGrades} from './honours.ts'
 
 export const honoursPageSize = 50
 
@@ -47,7 +47,7 @@ export function honoursPage(read: HonoursPageData, reading: CalibrationContext) 
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: roundName(round, reader), href: roundPath(round.id)},
+      {label: formatAppraisalRoundName(round, reader), href: roundPath(round.id)},
     ),
     ...buildCalibrationTabs(
       honoursPath,
@@ -57,18 +57,18 @@ export function honoursPage(read: HonoursPageData, reading: CalibrationContext) 
       t,
     ),
     rounds: rounds.map((each) => ({
-      label: roundName(each, reader),
+      label: formatAppraisalRoundName(each, reader),
       href: withQuery(honoursPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: honours
       ? t('calibration.honours.lead', {
-          round: roundName(round, reader),
+          round: formatAppraisalRoundName(round, reader),
           number: honours.number,
           day: honours.publishedOn,
         })
       : t(canEdit ? 'calibration.honours.toPublish' : 'calibration.honours.notYet', {
-          round: roundName(round, reader),
+          round: formatAppraisalRoundName(round, reader),
           count: sumCounts([...counts.values()]),
         }),
     publish: canEdit
@@ -76,7 +76,7 @@ export function honoursPage(read: HonoursPageData, reading: CalibrationContext) 
       : null,
     print: honours || canEdit ? honoursPrintPath(round.id) : null,
     percents: honours
-      ? parseHonoursPercents(honours).map((each) =>
+      ? parseAnnouncedRaisePercents(honours).map((each) =>
           fact(each.grade, t('calibration.honours.percent', {percent: formatWeight(each.percent)})),
         )
       : [],
@@ -98,7 +98,7 @@ export function honoursPage(read: HonoursPageData, reading: CalibrationContext) 
 const thai = translator('th')
 
 /** Builds the list of top ratings that is printed and posted in the office, always in Thai. */
-export function honoursSheet(
+export function buildTopRatingsPrintout(
   {
     round,
     honours,
@@ -109,13 +109,13 @@ export function honoursSheet(
   const reader = {t: thai}
   const about = getRoundScheme(round).about.th
   return {
-    title: thai('calibration.paper.title', {about, round: roundName(round, reader)}),
+    title: thai('calibration.paper.title', {about, round: formatAppraisalRoundName(round, reader)}),
     crumbs: [],
     back: withQuery(honoursPath, {round: round.id}),
     announcement: honours
       ? thai('calibration.paper.announcement', {number: honours.number, day: honours.publishedOn})
       : null,
-    percents: (honours ? parseHonoursPercents(honours) : []).map(({grade, percent}) =>
+    percents: (honours ? parseAnnouncedRaisePercents(honours) : []).map(({grade, percent}) =>
       thai('calibration.paper.percent', {grade, percent: formatWeight(percent)}),
     ),
     grades: publishedGrades.map((grade) => ({

@@ -11,19 +11,19 @@ import {
   textBlock,
 } from '#services/approvals'
 import {
+  buildBodyFromStandardWording,
   type DocumentBlock,
   type DocumentTemplate,
-  shippedBody,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {formatNumber} from '#thai'
-import {requireRoundAuthor} from '../../round/announcement.paper.ts'
+import {requireRoundAnnouncementAuthor} from '../../round/announcement.paper.ts'
 import {formatAppraisalPeriod} from '../../round/round.paper.ts'
 import {type AppraisalRoundRow, roundById} from '../../round/round.store.ts'
 import {getRoundScheme} from '../../round/round.ts'
-import {honoursSheet} from './honours.page.ts'
-import {countUnreleasedAppraisals, findRoundHonours, listTopRatedOfficials} from './honours.store.ts'
+import {buildTopRatingsPrintout} from './honours.page.ts'
+import {countUnreleasedAppraisals, findTopRatingsAnnouncement, listTopRatedOfficials} from './honours.store.ts'
 import {honoursPrintPath, publishedGrades} from './honours.ts'
 
 const defaultText = `
@@ -34,7 +34,7 @@ const defaultText = `
   {ผู้ที่ยังไม่ได้รับแจ้งผล}
   จึงประกาศมาให้ทราบโดยทั่วกัน`
 
-type Lists = ReturnType<typeof honoursSheet> & {untold: string | null}
+type Lists = ReturnType<typeof buildTopRatingsPrintout> & {untold: string | null}
 
 function honoursBody(round: AppraisalRoundRow, {grades, percents, untold}: Lists) {
   const {about, people} = getRoundScheme(round)
@@ -48,7 +48,7 @@ function honoursBody(round: AppraisalRoundRow, {grades, percents, untold}: Lists
     ])
     return [headingBlock(grade), rows.length > 0 ? {kind: 'table', head, rows} : textBlock('ไม่มี')]
   })
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: 'appraisal-honours',
     unitId: round.unitId,
     shipped: defaultText,
@@ -69,12 +69,12 @@ export const honoursAnnouncementTemplate: DocumentTemplate = {
   view: 'performance/round/print',
   async draw(deps, db, roundId, on) {
     const round = await roundById(db, roundId)
-    const honours = await findRoundHonours(db, roundId)
+    const honours = await findTopRatingsAnnouncement(db, roundId)
     if (!round || (!honours && round.toldOn === null)) return null
     const names = new Map<string, Awaited<ReturnType<typeof listTopRatedOfficials>>>()
     for (const grade of publishedGrades)
       names.set(grade, await listTopRatedOfficials(db, {roundId, grade, after: null, limit: null}))
-    const sheet = honoursSheet({round, honours, directory: await loadUnitDirectoryOnDate(db, on)}, names)
+    const sheet = buildTopRatingsPrintout({round, honours, directory: await loadUnitDirectoryOnDate(db, on)}, names)
     const count = await countUnreleasedAppraisals(db, roundId)
     const untold = count > 0 ? `ทั้งนี้ ไม่รวมผู้ที่ยังไม่ได้รับแจ้งผลการประเมิน ${formatNumber(count)} คน` : null
     const {document, wording} = honoursBody(round, {...sheet, untold})
@@ -95,8 +95,12 @@ export const honoursAnnouncementTemplate: DocumentTemplate = {
     return {model, wording, named: []}
   },
   async requireAuthor(deps, db, caller, roundId) {
-    const {record} = await requireRoundAuthor(deps, db, caller, roundId)
-    return {record, href: honoursPrintPath(roundId), stage: (await findRoundHonours(db, roundId)) ? 'frozen' : 'draft'}
+    const {record} = await requireRoundAnnouncementAuthor(deps, db, caller, roundId)
+    return {
+      record,
+      href: honoursPrintPath(roundId),
+      stage: (await findTopRatingsAnnouncement(db, roundId)) ? 'frozen' : 'draft',
+    }
   },
   unkept: unarchivedDocumentsQuery('appraisal-honours', 'appraisalHonours', 'publishedOn', {}, 'roundId'),
 }

@@ -1,12 +1,12 @@
 import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {draftCallout, originalFields, showIssuedDocument} from '#services/documents'
+import {buildDraftLinksNotice, originalFields, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import {listAnnouncementNumberConfirmations} from '../../round/announcement-number.ts'
-import {appraisalsCrumb, parseRatingBands, roundName, roundSubject} from '../../round/round.ts'
+import {appraisalsCrumb, formatAppraisalRoundName, parseRatingBands, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
 import {
   loadCalibrationContext,
@@ -17,8 +17,13 @@ import {
 import {buildIncreasePercentRows, honoursFields, publishHonours} from './honours.actions.ts'
 import {honoursPage, honoursPageSize} from './honours.page.ts'
 import {honoursAnnouncementTemplate} from './honours.paper.ts'
-import {countTopRatedByGrade, findHonoursCursor, findRoundHonours, listTopRatedOfficials} from './honours.store.ts'
-import {honoursPrintPath, honoursPublicationPath, parseHonoursPercents, publishedGrades} from './honours.ts'
+import {
+  countTopRatedByGrade,
+  findTopRatedListCursor,
+  findTopRatingsAnnouncement,
+  listTopRatedOfficials,
+} from './honours.store.ts'
+import {honoursPrintPath, honoursPublicationPath, parseAnnouncedRaisePercents, publishedGrades} from './honours.ts'
 
 /**
  * Registers the pages for the announcement of top ratings. Call it before registering the round routes, whose `:id`
@@ -35,7 +40,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     messages: 'calibration',
     async load(ctx) {
       const round = await requireEditableCalibrationRound(ctx, deps)
-      return {round, honours: await findRoundHonours(deps.db, round.id)}
+      return {round, honours: await findTopRatingsAnnouncement(deps.db, round.id)}
     },
     above: ({round}, t) => [
       appraisalsCrumb(t),
@@ -52,12 +57,12 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     // The salary increase percentages are normally published with the salary round, so this form hides their fields.
     // The fields remain for API clients, and for announcements that already have percentages to correct.
     widgets: ({round, honours}, _, ctx) =>
-      wantsJson(ctx) || (honours && parseHonoursPercents(honours).length > 0)
+      wantsJson(ctx) || (honours && parseAnnouncedRaisePercents(honours).length > 0)
         ? {}
         : Object.fromEntries(parseRatingBands(round).map((_, at) => [`percent${at}`, null])),
     values({round, honours}) {
       const known = new Map(
-        honours && parseHonoursPercents(honours).map(({grade, percent}) => [grade, formatWeight(percent)]),
+        honours && parseAnnouncedRaisePercents(honours).map(({grade, percent}) => [grade, formatWeight(percent)]),
       )
       const percents = parseRatingBands(round).map(({grade}, at) => [`percent${at}`, known.get(grade)])
       return {publishedOn: honours?.publishedOn, number: honours?.number, ...Object.fromEntries(percents)}
@@ -65,10 +70,13 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     version: ({honours}) => honours?.version ?? 0,
     page({round, honours}, t) {
       const title = t(`calibration.honours.${honours ? 'correct' : 'publish'}`)
-      const lead = t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, {t})})
+      const lead = t('calibration.honours.formLead', {
+        grades: publishedGrades.join(' '),
+        round: formatAppraisalRoundName(round, {t}),
+      })
       const callout = honours
         ? null
-        : draftCallout(t, honoursAnnouncementTemplate.name, round.id, honoursPrintPath(round.id))
+        : buildDraftLinksNotice(t, honoursAnnouncementTemplate.name, round.id, honoursPrintPath(round.id))
       return {title, lead, verb: title, callout}
     },
     questions: ({round}, {number, publishedOn}) =>
@@ -85,10 +93,10 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
   const reading = await loadCalibrationContext(ctx, deps, 'results')
   const {round, asked: params} = reading
   if (!round) return {view: 'performance/calibration/none', model: noRoundPage('honours', reading.reader)}
-  const honours = (await findRoundHonours(db, round.id)) ?? null
+  const honours = (await findTopRatingsAnnouncement(db, round.id)) ?? null
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
   const canEdit = can(ability, 'edit', roundSubject, round)
-  const after = params.after === null ? null : await findHonoursCursor(db, round.id, params.after)
+  const after = params.after === null ? null : await findTopRatedListCursor(db, round.id, params.after)
   const data = {
     round,
     honours,
@@ -105,7 +113,10 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await requireCalibrationRound(ctx, deps)
   // An unpublished announcement would reveal officials' ratings, so only users who may edit the round can see it.
-  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round) && !(await findRoundHonours(deps.db, round.id)))
+  if (
+    !can(ctx.state.caller.ability, 'edit', roundSubject, round) &&
+    !(await findTopRatingsAnnouncement(deps.db, round.id))
+  )
     throw notFound()
   await showIssuedDocument(ctx, deps, honoursAnnouncementTemplate, round.id)
 }

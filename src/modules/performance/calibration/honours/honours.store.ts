@@ -6,7 +6,7 @@ import {roundSubject} from '../../round/round.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 import {publishedGrades} from './honours.ts'
 
-export const appraisalHonours = withEvents('appraisalHonours', {
+export const topRatingsAnnouncements = withEvents('appraisalHonours', {
   subject: roundSubject,
   of: 'roundId',
   event: 'performance.appraisal-round',
@@ -19,10 +19,10 @@ export const appraisalHonours = withEvents('appraisalHonours', {
   },
 })
 
-export const findRoundHonours = (db: Reader, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
+export const findTopRatingsAnnouncement = (db: Reader, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
   db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId).executeTakeFirst()
 
-export const lockHonours = (db: Writer, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
+export const lockTopRatingsAnnouncement = (db: Writer, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
   lockRow(db, db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
 
 export type TopRatedQuery = {
@@ -57,7 +57,7 @@ export const listTopRatedOfficials = (db: Reader, {roundId, grade, after, limit}
 export type TopRatedOfficialRow = Awaited<ReturnType<typeof listTopRatedOfficials>>[number]
 
 /** Finds the pagination cursor (sort key and ID) of an appraisal in the list of top ratings. */
-export const findHonoursCursor = (db: Reader, roundId: string, appraisalId: string) =>
+export const findTopRatedListCursor = (db: Reader, roundId: string, appraisalId: string) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')

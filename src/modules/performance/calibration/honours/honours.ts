@@ -10,6 +10,6 @@ export {publishedGrades} from '../../round/scheme.ts'
 export const honoursPublicationPath = (roundId: string): string => `${roundPath(roundId)}/honours`
 export const honoursPrintPath = (roundId: string): string => `${honoursPublicationPath(roundId)}/print`
 
-export const parseHonoursPercents = ({
+export const parseAnnouncedRaisePercents = ({
   percents,
 }: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] => readJson(percents)

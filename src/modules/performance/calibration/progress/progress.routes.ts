@@ -4,7 +4,7 @@ import {unitDirectory} from '#modules/personnel'
 import {listRoutes} from '#services/lists'
 import {daysBetween, formatWithCommas} from '#thai'
 import {type Ctx, confirmButton, formGroup, pageHead, type Routes, withQuery} from '#web'
-import {appraisalsPath, roundName, roundPath, roundSubject} from '../../round/round.ts'
+import {appraisalsPath, formatAppraisalRoundName, roundPath, roundSubject} from '../../round/round.ts'
 import {
   appraisalProgressPath,
   buildCalibrationTabs,
@@ -79,7 +79,7 @@ function progressPage(read: ProgressPageData, reading: CalibrationContext) {
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: roundName(round, reader), href: roundPath(round.id)},
+      {label: formatAppraisalRoundName(round, reader), href: roundPath(round.id)},
     ),
     ...buildCalibrationTabs(
       appraisalProgressPath,
@@ -89,12 +89,12 @@ function progressPage(read: ProgressPageData, reading: CalibrationContext) {
       t,
     ),
     rounds: rounds.map((each) => ({
-      label: roundName(each, reader),
+      label: formatAppraisalRoundName(each, reader),
       href: withQuery(appraisalProgressPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: t('calibration.progress.lead', {
-      round: roundName(round, reader),
+      round: formatAppraisalRoundName(round, reader),
       count: all.total,
       done: all.done,
       late: behind(all),

@@ -4,7 +4,7 @@ import {type Ability, cached, canOnMatchingRows, type Reader} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 
 /** The SQL condition that an appraisal has a segment whose indicators are not yet agreed. */
-export const hasUnagreedIndicators = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
+export const unagreedIndicatorsCondition = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
   and appraisal_share.state = 'agreeing')`
 
 /**
@@ -19,7 +19,7 @@ const countAll = cached(async (db: Reader, roundId: string): Promise<AppraisalSt
       'unitId',
       'state',
       fn.countAll().as('count'),
-      sql<number>`sum(case when appraisal.state = 'under-way' and ${hasUnagreedIndicators} then 1 else 0 end)`.as(
+      sql<number>`sum(case when appraisal.state = 'under-way' and ${unagreedIndicatorsCondition} then 1 else 0 end)`.as(
         'agreeing',
       ),
     ])

@@ -1,9 +1,9 @@
 import {canSome} from '#core'
 import {sumCounts} from '#lib'
-import {countTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks} from '#services/tasks'
 import {addDays} from '#thai'
 import {appraisalsPath} from '../../round/round.ts'
-import {countRemindedAppraisals, countRemindedShares, hasAppraisalReminderSince} from './reminder.store.ts'
+import {countRemindedAppraisalShares, countRemindedAppraisals, hasAppraisalReminderSince} from './reminder.store.ts'
 
 /** Reminders older than this no longer show. */
 const retentionDays = 60
@@ -12,10 +12,10 @@ const retentionDays = 60
 export const appraisalReminderTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!(await hasAppraisalReminderSince(db, addDays(clock.today(), -retentionDays)))) return []
   const counts = await Promise.all([
-    canSome(ability, 'assess', 'AppraisalShare') ? countRemindedShares(db, ability) : 0,
+    canSome(ability, 'assess', 'AppraisalShare') ? countRemindedAppraisalShares(db, ability) : 0,
     canSome(ability, 'review', 'Appraisal') ? countRemindedAppraisals(db, ability, 'review') : 0,
     canSome(ability, 'acknowledge', 'Appraisal') ? countRemindedAppraisals(db, ability, 'acknowledge') : 0,
   ])
   const count = sumCounts(counts)
-  return countTask('calibration.remind.tile', count, appraisalsPath, {isReminder: true})
+  return buildSummaryTask('calibration.remind.tile', count, appraisalsPath, {isReminder: true})
 }

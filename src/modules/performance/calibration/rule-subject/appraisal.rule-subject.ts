@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import {personnelTypeFact} from '#modules/personnel'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {findGradeForScore} from '../../appraisal/score.ts'
-import {findAppraisalResolvingForm} from '../../resolving-forms.store.ts'
+import {findFormToFixAppraisalBreach} from '../../resolving-forms.store.ts'
 import {
   type AppraisalRuleSubjectRow,
   findAffectedAppraisalIds,
@@ -92,7 +92,7 @@ export const appraisalRuleSubject: RuleSubject = {
       facts: buildAppraisalRuleFacts(row, on),
     }))
   },
-  mend: findAppraisalResolvingForm,
+  mend: findFormToFixAppraisalBreach,
   mayMend: (ability, record) => can(ability, 'edit', 'Appraisal', record),
   touchedBy: {hears: ['Appraisal', 'AppraisalRound'], ids: findAffectedAppraisalIds},
 }

@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {forbidden} from '#lib'
 import {buildPeriodImportTarget, periodSheetName} from '#lib/tables'
 import {formatPositionName, unitDirectory} from '#modules/personnel'
-import {arrangeSheet, type SheetLoader} from '#services/lists'
+import {buildSortedOrGroupedExport, type SheetLoader} from '#services/lists'
 import {fullName} from '#thai'
 import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
@@ -46,18 +46,23 @@ export const appraisalScoresSheet: SheetLoader = async (deps, caller, {query, la
     toPoints(row.score),
     row.grade,
   ]
-  return arrangeSheet(appraisalScoresListSource({round, directory, readRows}, t), {query, lang}, (arranged) => ({
-    ...describeRoundExport(round, {
-      title: t('calibration.scores.title'),
-      list: 'scores',
-      t,
-      more: grade === null ? {} : {grade},
+  return buildSortedOrGroupedExport(
+    appraisalScoresListSource({round, directory, readRows}, t),
+    {query, lang},
+    (arranged) => ({
+      ...describeRoundExport(round, {
+        title: t('calibration.scores.title'),
+        list: 'scores',
+        t,
+        more: grade === null ? {} : {grade},
+      }),
+      sheet:
+        (round && periodSheetName(buildPeriodImportTarget(round.startsOn, round.endsOn))) ??
+        t('calibration.scores.tab'),
+      headings: columns.map((name) => t(`calibration.column.${name}`)),
+      widths: [32, 40, 48, 14, 14, 14, 16],
+      rows: arranged?.map(cellsOf) ?? usualRows(cellsOf),
+      count: null,
     }),
-    sheet:
-      (round && periodSheetName(buildPeriodImportTarget(round.startsOn, round.endsOn))) ?? t('calibration.scores.tab'),
-    headings: columns.map((name) => t(`calibration.column.${name}`)),
-    widths: [32, 40, 48, 14, 14, 14, 16],
-    rows: arranged?.map(cellsOf) ?? usualRows(cellsOf),
-    count: null,
-  }))
+  )
 }

@@ -2,11 +2,11 @@ import {can, type Deps} from '#core'
 import {pluckIds} from '#lib'
 import {formatPositionName, unitDirectory} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {buildPager, type Ctx, pageHead, parseQueryParams, type Routes, withQuery} from '#web'
 import {appraisalFormPath} from '../../appraisal/appraisal.ts'
-import {appraisalsPath, parseRatingBands, roundName, roundPath} from '../../round/round.ts'
+import {appraisalsPath, formatAppraisalRoundName, parseRatingBands, roundPath} from '../../round/round.ts'
 import {
   appraisalScoresPath,
   buildCalibrationTabs,
@@ -69,10 +69,10 @@ function scoresPage(read: ScoresPageData, {asked: params, reader}: CalibrationCo
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: roundName(round, reader), href: roundPath(round.id)},
+      {label: formatAppraisalRoundName(round, reader), href: roundPath(round.id)},
     ),
     ...buildCalibrationTabs(appraisalScoresPath, round.id, ability, {scores: true, honours: true}, t),
-    lead: t('calibration.scores.lead', {round: roundName(round, reader)}),
+    lead: t('calibration.scores.lead', {round: formatAppraisalRoundName(round, reader)}),
     grades: parseRatingBands(round).map((band) => ({
       label: band.grade,
       href: withQuery(appraisalScoresPath, {...fields, grade: band.grade}),
@@ -141,9 +141,13 @@ async function loadScores(ctx: Ctx, deps: Deps) {
   const query = {roundId: round.id, units, grade, officialId: actor.officialId}
   const readRows = (limit: number, after: Cursor | null = null) =>
     listAppraisalScores(db, visibleScoresCondition(ability, screens), {...query, after, limit})
-  const list = await arrangeList(ctx, appraisalScoresListSource({round, directory, readRows}, reading.reader.t), {
-    pageSize,
-  })
+  const list = await applyListSortAndGrouping(
+    ctx,
+    appraisalScoresListSource({round, directory, readRows}, reading.reader.t),
+    {
+      pageSize,
+    },
+  )
   const rows = list.rows ?? (await readRows(pageSize + 1, after))
   const screening = await findVisibleScreening(db, ability, round.id)
   const read = {

@@ -9,7 +9,7 @@ export {
   countObjectedAppraisals,
   findVisibleScreening,
   hasScreeningOpinion,
-  hasUndecidedListObjection,
+  hasUndecidedScoreListObjection,
   listScreeningOpinions,
   type ScreeningOpinionRow,
 } from './screening.store.ts'

@@ -10,14 +10,14 @@ import type {AppraisalRoundTable} from '../../appraisal/tables.ts'
 import {syncAppraisalRoundState} from '../../paper-scores/paper-scores.actions.ts'
 import {lockEditableAppraisalRound, mayEditRound} from '../../round/round.actions.ts'
 import {appraisalRounds} from '../../round/round.store.ts'
-import {hasUndecidedListObjection} from './screening.store.ts'
+import {hasUndecidedScoreListObjection} from './screening.store.ts'
 
 type Screening = {screenedOn: Day; screening: string}
 
 /** Stores the screening of a locked round, and releases the imported results that have waited for it. */
 export async function saveRoundScreening(tx: Tx, round: AppraisalRoundTable, input: Screening): Promise<void> {
   await appraisalRounds.change(tx, round, input, 'screening-recorded')
-  if (await hasUndecidedListObjection(tx.db, round.id)) return
+  if (await hasUndecidedScoreListObjection(tx.db, round.id)) return
   const count = await markImportedResultsReleased(
     tx.db,
     round.id,

@@ -48,7 +48,7 @@ export const screeningAnswerFields = {
   answer: field.custom({kind: 'radios'}, choice(screeningObjectionAnswers)),
   answeredOn: field.actDay(),
   answerReason: field.textarea(8000),
-  reason: field.omissible(correctionReason),
+  reason: field.asRemovableField(correctionReason),
 }
 type AnswerInput = VersionedInput<typeof screeningAnswerFields>
 
@@ -149,7 +149,7 @@ const getOpinionWriter = (form: AppraisalTable | null) => (form ? individualScre
  * Records or corrects the decision on a screening committee's objection. An appraisal that is to be reconsidered
  * returns to its appraiser.
  */
-export async function answerScreeningOpinion(tx: Tx, roundId: string, id: string, input: AnswerInput): Promise<void> {
+export async function decideScreeningObjection(tx: Tx, roundId: string, id: string, input: AnswerInput): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, roundId, 'open', 'told')
   const row = await lockScreeningOpinion(tx.db, roundId, id)
   if (!row || row.agrees === 1) throw notFound()

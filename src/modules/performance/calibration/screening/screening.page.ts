@@ -6,7 +6,7 @@ import {roundSubject} from '../../round/round.ts'
 import {type CalibrationUnitDirectory, findOfficeLabel, screeningSubject} from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
-import {findVisibleScreening, listOpinionsForReader, type ScreeningOpinionRow} from './screening.store.ts'
+import {findVisibleScreening, listScreeningOpinionsForUser, type ScreeningOpinionRow} from './screening.store.ts'
 import {screeningAnswerPath, screeningOpinionsPath, screeningPath} from './screening.ts'
 
 type ScreeningPageData = {
@@ -72,6 +72,6 @@ export async function loadScreeningView(
 ) {
   const screening = (await findVisibleScreening(db, reader.ability, round.id)) ?? null
   const committee = screening === null ? null : await findCommitteeName(db, screening.committeeId)
-  const opinions = screening === null ? [] : await listOpinionsForReader(db, round.id, readerOfficialId)
+  const opinions = screening === null ? [] : await listScreeningOpinionsForUser(db, round.id, readerOfficialId)
   return buildScreeningView({round, screening, committee, opinions, directory}, reader)
 }

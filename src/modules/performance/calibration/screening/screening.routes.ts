@@ -14,24 +14,24 @@ import {
   type Routes,
   withQuery,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import type {AppraisalRoundTable} from '../../appraisal/tables.ts'
-import {optionsByName} from '../../forms.ts'
+import {toNamedSelectOptions} from '../../forms.ts'
 import {appraisalRounds} from '../../round/round.store.ts'
-import {appraisalsCrumb, roundName, roundPath} from '../../round/round.ts'
+import {appraisalsCrumb, formatAppraisalRoundName, roundPath} from '../../round/round.ts'
 import {findOfficeLabel, scoreDistributionPath, screeningSubject} from '../calibration.ts'
 import {requireCalibrationRound, requireEditableCalibrationRound} from '../round-selection.ts'
 import {recordRoundScreening} from './round-screening.actions.ts'
 import {
-  answerScreeningOpinion,
   assignScreeningCommittee,
+  decideScreeningObjection,
   recordScreeningOpinion,
   screeningAnswerFields,
   screeningCommitteeFields,
   screeningOpinionFields,
   withdrawScreeningOpinion,
 } from './screening.actions.ts'
-import {findAppraiseeName, findVisibleScreening, listOpinionsForReader} from './screening.store.ts'
+import {findAppraiseeName, findVisibleScreening, listScreeningOpinionsForUser} from './screening.store.ts'
 import {
   roundScreeningPath,
   screeningAnswerPath,
@@ -56,7 +56,7 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
     messages: 'appraisalRound',
     keyOf: (name) => `appraisalRound.${name}`,
     load: loadById(deps, appraisalRounds, 'edit'),
-    above: (round, t) => [appraisalsCrumb(t), {label: roundName(round, {t}), href: roundPath(round.id)}],
+    above: (round, t) => [appraisalsCrumb(t), {label: formatAppraisalRoundName(round, {t}), href: roundPath(round.id)}],
   })('screening', {
     path: roundScreeningPath(':id'),
     fields: {
@@ -76,7 +76,7 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
       return {id, committees, screening: await findVisibleScreening(db, ability, id)}
     },
     fields: screeningCommitteeFields,
-    widgets: ({committees}) => ({committeeId: {options: optionsByName(committees)}}),
+    widgets: ({committees}) => ({committeeId: {options: toNamedSelectOptions(committees)}}),
     values: ({screening}) => ({committeeId: screening?.committeeId}),
     version: ({screening}) => screening?.version ?? 0,
     page: ({committees}, t) => (committees.length === 0 ? {lead: t('calibration.committee.none')} : {}),
@@ -107,7 +107,7 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
       }
     },
     check: ({agrees, opinion}) =>
-      agrees === false && opinion === null ? [problemAt('opinion', 'calibration.problem.reason')] : [],
+      agrees === false && opinion === null ? [buildFieldError('opinion', 'calibration.problem.reason')] : [],
     run: (tx, {id}, input) => recordScreeningOpinion(tx, id, input),
     flash: 'calibration.said.opinion',
   })
@@ -115,7 +115,7 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
     path: `${screeningOpinionsPath(':id')}/:opinion/withdrawal`,
     async load(ctx: Ctx) {
       const {id} = await loadRoundForOpinion(ctx, deps)
-      const row = (await listOpinionsForReader(db, id, ctx.state.caller.actor.officialId)).find(
+      const row = (await listScreeningOpinionsForUser(db, id, ctx.state.caller.actor.officialId)).find(
         (each) => each.id === ctx.params.opinion,
       )
       if (!row) throw notFound()
@@ -130,7 +130,7 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
     path: screeningAnswerPath(':id', ':opinion'),
     async load(ctx: Ctx) {
       const {id} = await requireEditableCalibrationRound(ctx, deps)
-      const row = (await listOpinionsForReader(db, id, ctx.state.caller.actor.officialId)).find(
+      const row = (await listScreeningOpinionsForUser(db, id, ctx.state.caller.actor.officialId)).find(
         (each) => each.id === ctx.params.opinion,
       )
       if (!row || row.agrees === 1) throw notFound()
@@ -150,7 +150,7 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
     }),
     version: ({row}) => row.version,
     page: ({row}) => ({lead: row.opinion ?? ''}),
-    run: (tx, {id, row}, input, {version}) => answerScreeningOpinion(tx, id, row.id, {...input, version}),
+    run: (tx, {id, row}, input, {version}) => decideScreeningObjection(tx, id, row.id, {...input, version}),
   })
 }
 

@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {fullName} from '#thai'
-import {releasedStates} from '../../appraisal/appraisal.abilities.ts'
+import {resultReleasedAppraisalStates} from '../../appraisal/appraisal.abilities.ts'
 import {appraisalResultSubject} from '../../appraisal/appraisal.ts'
 import {roundSubject} from '../../round/round.ts'
 import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
@@ -62,14 +62,14 @@ export type ScreeningOpinionRow = Awaited<ReturnType<typeof listScreeningOpinion
  * appraisal, its text is hidden because it may state the score. The opinion is still listed, so that an office's only
  * HR officer can finish the round.
  */
-export async function listOpinionsForReader(
+export async function listScreeningOpinionsForUser(
   db: Reader,
   roundId: string,
   readerOfficialId: string | null,
 ): Promise<ScreeningOpinionRow[]> {
   return (await listScreeningOpinions(db, roundId)).map((row) => {
     const isOwn = readerOfficialId !== null && row.officialId === readerOfficialId
-    const isReleased = releasedStates.some((state) => state === row.appraisalState)
+    const isReleased = resultReleasedAppraisalStates.some((state) => state === row.appraisalState)
     return isOwn && !isReleased ? {...row, opinion: null, answerReason: null} : row
   })
 }
@@ -129,7 +129,7 @@ export async function countObjectedAppraisals(db: Reader, roundId: string): Prom
  * Returns true if the screening committee has an undecided objection to the scores of a whole office or round.
  * Objections to individual appraisals are ignored.
  */
-export async function hasUndecidedListObjection(db: Reader, roundId: string): Promise<boolean> {
+export async function hasUndecidedScoreListObjection(db: Reader, roundId: string): Promise<boolean> {
   const row = await db
     .selectFrom('appraisalOpinion')
     .select('id')

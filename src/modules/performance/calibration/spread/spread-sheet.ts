@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {forbidden} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {unitDirectory} from '#modules/personnel'
 import type {SheetLoader} from '#services/lists'
 import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
@@ -35,7 +35,7 @@ export const scoreDistributionSheet: SheetLoader = async (deps, caller, {query, 
     ],
     widths: [48, 12, 14],
     rows: (async function* () {
-      for (const {name, count, mean, grades} of groups) yield [name, count, mean / 100, ...grades] as WrittenCell[]
+      for (const {name, count, mean, grades} of groups) yield [name, count, mean / 100, ...grades] as ExportCellValue[]
     })(),
     count: groups.length,
   }

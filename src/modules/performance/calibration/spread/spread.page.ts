@@ -1,6 +1,12 @@
 import {type PageReader, pageHead, withQuery} from '#web'
 import {formatDecimal} from '../../decimal.ts'
-import {appraisalsPath, getRoundScheme, parseRatingBands, roundName, roundPath} from '../../round/round.ts'
+import {
+  appraisalsPath,
+  formatAppraisalRoundName,
+  getRoundScheme,
+  parseRatingBands,
+  roundPath,
+} from '../../round/round.ts'
 import type {RatingBand} from '../../round/scheme.ts'
 import {
   appraisalScoresPath,
@@ -159,16 +165,16 @@ export function scoreDistributionPage(
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: roundName(round, reader), href: roundPath(round.id)},
+      {label: formatAppraisalRoundName(round, reader), href: roundPath(round.id)},
     ),
     ...buildCalibrationTabs(scoreDistributionPath, round.id, ability, {scores: true, honours: true}, t),
     rounds: rounds.map((each) => ({
-      label: roundName(each, reader),
+      label: formatAppraisalRoundName(each, reader),
       href: withQuery(scoreDistributionPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: t(all.count === 0 ? 'calibration.spread.leadNone' : 'calibration.spread.lead', {
-      round: roundName(round, reader),
+      round: formatAppraisalRoundName(round, reader),
       scored: all.count,
       count: forms,
       mean: formatScoreHundredths(all.mean),

@@ -2,7 +2,7 @@ import {can} from '#core'
 import {fullName} from '#thai'
 import {buildPager, pageHead, withQuery} from '#web'
 import {appraisalFormPath, appraisalSubject} from '../../appraisal/appraisal.ts'
-import {appraisalsPath, roundName} from '../../round/round.ts'
+import {appraisalsPath, formatAppraisalRoundName} from '../../round/round.ts'
 import {
   appraisalProgressPath,
   bulkPaperSignaturesPath,
@@ -59,7 +59,7 @@ export function pendingAppraisalsPage(
       {label: t('calibration.progress.title'), href: withQuery(appraisalProgressPath, {round: round.id})},
     ),
     lead: t(late ? 'calibration.waiting.late' : 'calibration.waiting.lead', {
-      round: roundName(round, reader),
+      round: formatAppraisalRoundName(round, reader),
       day: getAppraisalStepDueDate(step, round),
     }),
     tabsLabel: t('calibration.waiting.steps'),

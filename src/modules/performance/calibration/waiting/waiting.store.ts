@@ -2,7 +2,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
-import {hasUnagreedIndicators} from '../progress/index.ts'
+import {unagreedIndicatorsCondition} from '../progress/index.ts'
 import {type AppraisalStep, paperSignaturePermissions, type SignedAppraisalStep} from '../step.ts'
 
 const states: Record<AppraisalStep, AppraisalState[]> = {
@@ -14,8 +14,8 @@ const states: Record<AppraisalStep, AppraisalState[]> = {
 }
 
 function pendingStepCondition(step: AppraisalStep): Expression<SqlBool> {
-  if (step === 'agree') return hasUnagreedIndicators
-  return step === 'score' ? sql<SqlBool>`not ${hasUnagreedIndicators}` : sql<SqlBool>`1 = 1`
+  if (step === 'agree') return unagreedIndicatorsCondition
+  return step === 'score' ? sql<SqlBool>`not ${unagreedIndicatorsCondition}` : sql<SqlBool>`1 = 1`
 }
 
 /**

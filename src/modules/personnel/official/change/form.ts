@@ -4,7 +4,7 @@ import {z} from 'zod'
 import type {Message, Problem} from '#lib'
 import {cleanCell} from '#lib/tables'
 import type {Day} from '#thai'
-import {optionalChoice, optionalThaiDate, optionalWholeNumber, zodProblems} from '#web/fields'
+import {optionalChoice, optionalThaiDate, optionalWholeNumber, zodErrorToFieldErrors} from '#web/fields'
 import {readCivilPosition} from '../../workbook/civil-position.ts'
 import type {PersonnelColumnField} from '../../workbook/columns.ts'
 import type {CellParseResult} from '../../workbook/read-cell.ts'
@@ -85,7 +85,7 @@ export function readOfficialForm(body: OfficialFormBody, today: Day, isNew: bool
 function readSex({sex}: OfficialFormBody, problems: Problem[]): Pick<ParsedOfficialForm, 'sex'> {
   if (sex === undefined) return {}
   const read = z.object({sex: optionalChoice(sexes)}).safeParse({sex})
-  if (!read.success) problems.push(...zodProblems(read.error))
+  if (!read.success) problems.push(...zodErrorToFieldErrors(read.error))
   return read.data ?? {}
 }
 
@@ -130,7 +130,7 @@ function readCircumstances(
   today: Day,
 ): {values: Circumstances; problems: Problem[]} {
   const read = circumstances.safeParse({...body})
-  if (!read.success) return {values: emptyCircumstances, problems: zodProblems(read.error)}
+  if (!read.success) return {values: emptyCircumstances, problems: zodErrorToFieldErrors(read.error)}
   const {probationEvaluations, probationExtended, probationExtendedAgain, absenceExcused, ...days} = read.data
   if (known.personnelType !== civilServant) {
     const values = {...emptyCircumstances, retiresOn: days.retiresOn}

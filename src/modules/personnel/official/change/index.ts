@@ -1,10 +1,10 @@
 // The form that adds an official or corrects a file, and the changes that follow from it.
 
 export {
-  cardFormPath,
-  cardsToShow,
+  fileCardCorrectionPath,
   fillOmittedCardFields,
   listFieldsOutsideCards,
+  listFileCardsToEdit,
   type PersonnelFileCard,
 } from './cards.ts'
 export {newOfficialPage, officialCorrectionPage, officialUnitOptions, toOfficialFormValues} from './change.page.ts'
@@ -18,4 +18,4 @@ export {
 } from './official.fields.ts'
 export {groupDatedChangeInputs, type OfficialCorrectionPlan, planOfficialCorrection} from './plan.ts'
 export {datedChangeSchema} from './step.ts'
-export {readPostHolding} from './vacated-post.store.ts'
+export {describePositionVacancyEffect} from './vacated-post.store.ts'

@@ -3,7 +3,7 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import {personTitles} from '#thai'
 import {buildTranslatedOptions, type Fields, field, plainOptions} from '#web'
-import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
+import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {civilServant, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
 import {sexes} from '../sex.ts'
@@ -45,7 +45,7 @@ export const officialContactFields = {
 
 const levels = positionLevels.map((level) => ({
   value: level,
-  label: `${level} (${positionTypes.filter((type) => levelBelongsTo(level, type)).join(', ')})`,
+  label: `${level} (${positionTypes.filter((type) => isLevelOfPositionType(level, type)).join(', ')})`,
 }))
 
 const ifCivilServant = {field: 'personnelType', is: [civilServant]}
@@ -146,7 +146,7 @@ export const officialCorrectionSections: OfficialFormSection[] = [
 const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Object.keys(fields))
 
 /** The fields of each card of the file. The reason and the confirmations belong to the form of every card. */
-export const cardFields = {
+export const fieldNamesByFileCard = {
   // API clients may send the telephone and email with `?card=person`, so the personal details card accepts these fields
   // too.
   person: ['nationalId', 'title', 'firstName', 'surname', 'sex', 'education', ...namesOf(officialContactFields)],

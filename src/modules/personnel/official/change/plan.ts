@@ -1,7 +1,7 @@
 // Works out what a form changes in an official's file: the dated rows, today's row, and what the trail records.
 
 import type {Problem} from '#lib'
-import {type Day, plainNumber, sameText} from '#thai'
+import {type Day, isSameNormalisedText, normaliseIdentifierNumber} from '#thai'
 import {datedKinds, diffOfficialFields, fieldsByDatedKind} from '../official-correction.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import {
@@ -135,7 +135,7 @@ function loggedChanges({row, rows, asked: params, values}: CorrectionInput, step
  */
 function withPostAsStored({row, values}: CorrectionInput): ParsedOfficialForm {
   const isSame =
-    sameText(values.positionTitle, row.positionTitle) &&
-    (values.positionNumber ?? '') === plainNumber(row.positionNumber ?? '')
+    isSameNormalisedText(values.positionTitle, row.positionTitle) &&
+    (values.positionNumber ?? '') === normaliseIdentifierNumber(row.positionNumber ?? '')
   return isSame ? {...values, positionTitle: row.positionTitle, positionNumber: row.positionNumber} : values
 }

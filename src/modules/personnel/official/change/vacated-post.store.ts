@@ -8,7 +8,11 @@ import type {OfficialRow} from '../official-row.ts'
  * Reports whether a correction has left vacant the position that the official held in `before`. A deliberate change of
  * the position number is not reported as a vacancy.
  */
-export async function readPostHolding(db: Reader, before: OfficialRow, t: Translate): Promise<Consequence[]> {
+export async function describePositionVacancyEffect(
+  db: Reader,
+  before: OfficialRow,
+  t: Translate,
+): Promise<Consequence[]> {
   const {id, positionId, positionNumber: number} = before
   const now = positionId === null ? undefined : await rowById(db, 'official', id)
   if (!now || number === null) return []

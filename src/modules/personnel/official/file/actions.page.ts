@@ -1,7 +1,7 @@
 // What HR can start from a personnel file: a short form for each card, and the orders that concern one person.
 import {type Ability, can, canSome, type Translate} from '#core'
 import {newOrderForOfficialPath} from '../../order/order.ts'
-import {cardFormPath, type PersonnelFileCard} from '../change/index.ts'
+import {fileCardCorrectionPath, type PersonnelFileCard} from '../change/index.ts'
 import {civilServant, officialPath} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
@@ -17,7 +17,10 @@ export const noPersonnelFileActions = {
 
 export function buildPersonnelFileActions(row: OfficialRow, ability: Ability, t: Translate) {
   if (!can(ability, 'correct', 'Official', row)) return noPersonnelFileActions
-  const link = (card: PersonnelFileCard) => ({href: cardFormPath(row.id, card), label: t(`official.card.${card}`)})
+  const link = (card: PersonnelFileCard) => ({
+    href: fileCardCorrectionPath(row.id, card),
+    label: t(`official.card.${card}`),
+  })
   const isCivilServant = row.personnelType === civilServant
   const wholeForm = {href: `${officialPath(row.id)}/correction`, label: t('official.file.correct')}
   const inMenu = [link('status'), ...(isCivilServant ? [link('followUp')] : []), wholeForm]

@@ -124,7 +124,7 @@ const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}:
   })
 
 /** The birth date with the age, entry with the years of service, and retirement with the years left. */
-export function buildServiceDateFacts(
+export function describeOfficialServiceDates(
   row: OfficialRow,
   statuses: readonly StatusRow[],
   may: CanReadField,
@@ -175,7 +175,7 @@ function formatDuration(from: Day, to: Day, t: Translate): string {
 }
 
 /** Probation, absence and a disciplinary case, each only if the official has one. */
-export function buildOfficialFollowUpFacts(
+export function describeProbationAndConduct(
   row: OfficialRow,
   may: CanReadField,
   locale: Locale,

@@ -3,7 +3,7 @@ import {type Day, formatBaht, fullName, type Lang} from '#thai'
 import {callout, confirmButton, type Fact, type FormState, fact, type Panel, pageHead, withQuery} from '#web'
 import {buildFileLifecycleMenu} from '../../duplicate/file-links.ts'
 import {canEditEntryKind, canReadEntryKind} from '../../entry/entry.actions.ts'
-import {entryCards, entryMenu} from '../../entry/entry.page.ts'
+import {buildFileEntryCards, buildFileEntryMenu} from '../../entry/entry.page.ts'
 import {listEntriesAsOf, type RegisterMoment} from '../../entry/entry.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {handoverPath} from '../../handover/handover.ts'
@@ -18,11 +18,11 @@ import {formatPositionLevel, formatPositionName, officialPath, officialsPath} fr
 import {loggedOfficialFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
 import {readOfficialField} from '../official-row.ts'
-import {atWork, isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
+import {atWorkStatus, isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
 import {resolveOfficialSex} from '../sex.ts'
 import {withStudyLeave} from '../study-leave.store.ts'
 import {buildPersonnelFileActions, noPersonnelFileActions} from './actions.page.ts'
-import {buildOfficialFollowUpFacts, buildOfficialHistoryTables, buildServiceDateFacts} from './dated.page.ts'
+import {buildOfficialHistoryTables, describeOfficialServiceDates, describeProbationAndConduct} from './dated.page.ts'
 import {buildOfficialPhotoPanel, buildPersonnelDocumentsPanel} from './documents.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
 import {buildCareerTimeline, collectCareerTimelineSources} from './timeline.page.ts'
@@ -145,8 +145,8 @@ function buildSharedParts(
     lead: [formatPositionName(row), unit].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, unit, may, locale.t),
-    entries: entryCards(cards, locale),
-    entryMenu: entryMenu(cards, locale),
+    entries: buildFileEntryCards(cards, locale),
+    entryMenu: buildFileEntryMenu(cards, locale),
     print: canPrintPersonnelRecord(may) ? withQuery(`${path}/record`, momentToQueryParams(then)) : null,
     timeline: story.slice(0, openYears),
     earlier: story.length > openYears ? {years: story.slice(openYears)} : null,
@@ -178,10 +178,10 @@ function buildCurrentParts(
     personal: personFacts(file, may, t, ['education']),
     contact: textFacts(file, may, t, ['phone', 'email']),
     leave: can(ability, 'read', 'OfficialLeave', row) ? officialLeavePath(row.id) : null,
-    followUp: buildOfficialFollowUpFacts(row, may, {lang, t}, allowed.correct),
+    followUp: describeProbationAndConduct(row, may, {lang, t}, allowed.correct),
     identity: may('nationalId') ? {masked: file.maskedId, revealed: revealed ?? null} : null,
     reveal: allowed.reveal && revealed === undefined ? revealButton(path, t) : null,
-    days: buildServiceDateFacts(row, file.rows.status, may, {lang, t, today}),
+    days: describeOfficialServiceDates(row, file.rows.status, may, {lang, t, today}),
     dated: buildOfficialHistoryTables(file, {t, lang, may, keeps: allowed.correct}),
     owner: row.id === caller.actor.officialId ? `${path}/owner` : null,
     history: {events: file.history.events, all: file.history.all},
@@ -207,7 +207,7 @@ function buildPastParts(then: PastOfficial, statuses: readonly StatusRow[], may:
     followUp: [],
     identity: null,
     reveal: null,
-    days: buildServiceDateFacts({...then, retiresOn: null}, statuses, may, {lang, t, today: then.asOf}),
+    days: describeOfficialServiceDates({...then, retiresOn: null}, statuses, may, {lang, t, today: then.asOf}),
     dated: [],
     owner: null,
     history: null,
@@ -238,7 +238,7 @@ function readablePastValues(then: PastOfficial, may: CanReadField): Record<strin
 const pastFields = loggedOfficialFields.filter((field) => pastOfficialFields.has(field))
 
 function statusBadge(status: string) {
-  if (status === atWork) return {label: status, tone: 'good'}
+  if (status === atWorkStatus) return {label: status, tone: 'good'}
   return {label: status, tone: isDepartedStatus(status) ? 'neutral' : 'attention'}
 }
 

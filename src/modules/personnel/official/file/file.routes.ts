@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {attachedFlash, filesOfRecord, readFileName, readWholeFile} from '#services/files'
+import {buildUploadSuccessMessage, filesOfRecord, readFileName, readWholeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {fullName} from '#thai'
 import {
@@ -24,17 +24,17 @@ import {acceptRequestAfterCorrection} from '../../owner/owner.actions.ts'
 import {loadCorrectionRequestPrefill, readCorrectionAnswer} from '../../owner/request-answer.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {
-  cardsToShow,
   collectSectionFields,
+  describePositionVacancyEffect,
   fillOmittedCardFields,
   listFieldsOutsideCards,
+  listFileCardsToEdit,
   newOfficialPage,
   newOfficialSections,
   officialCorrectionPage,
   officialCorrectionSections,
   officialUnitOptions,
   readOfficialForm,
-  readPostHolding,
   toOfficialFormValues,
 } from '../change/index.ts'
 import {withdrawDatedRow} from '../dated-withdrawal.actions.ts'
@@ -43,11 +43,11 @@ import {parseMomentParams} from '../moment/moment.page.ts'
 import {assertCanCorrectOfficial, correctOfficial, createOfficial, revealNationalId} from '../official.actions.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
 import {datedKinds, listWithdrawableDatedRows} from '../official-correction.ts'
-import {loadOfficialDatedRows, visibleOfficial} from '../official-file.store.ts'
+import {findVisibleOfficial, loadOfficialDatedRows} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {atWork, departureStatuses} from '../official-status.ts'
+import {atWorkStatus, departureStatuses} from '../official-status.ts'
 import {loadOverseers} from '../overseer.store.ts'
-import {reclassifyExit} from '../reclassification.actions.ts'
+import {reclassifyOfficialDeparture} from '../reclassification.actions.ts'
 import {
   attachDocuments,
   changeDocumentKind,
@@ -77,7 +77,12 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     widgets: async (_, __, ctx) => ({unitId: {options: officialUnitOptions(await contextOf(ctx, deps), null)}}),
     async values(_, ctx) {
       const units = officialUnitOptions(await contextOf(ctx, deps), null)
-      return {sex: '', personnelType: civilServant, status: atWork, unitId: units.length === 1 ? units[0]?.value : ''}
+      return {
+        sex: '',
+        personnelType: civilServant,
+        status: atWorkStatus,
+        unitId: units.length === 1 ? units[0]?.value : '',
+      }
     },
     view: 'personnel/official/form',
     async model(_, shown, ctx) {
@@ -94,7 +99,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   router.get(officialRoutePath, async (ctx) => {
     const {ability} = ctx.state.caller
     const id = idParam(ctx)
-    const row = await visibleOfficial(deps.db, ability, id)
+    const row = await findVisibleOfficial(deps.db, ability, id)
     if (row) return showFile(ctx, deps, row)
     const moved = orNotFound(await findFormerFileRedirect(deps.db, ability, id))
     ctx.status = 303
@@ -115,7 +120,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       if (ctx.method === 'POST')
         fillOmittedCardFields(
           ctx.state.body,
-          cardsToShow(parseQueryParams(ctx).card),
+          listFileCardsToEdit(parseQueryParams(ctx).card),
           toOfficialFormValues(row, ctx.state.lang),
         )
       return row
@@ -124,7 +129,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: officialUnitOptions(await contextOf(ctx, deps), row.unitId)},
       ...Object.fromEntries(
-        listFieldsOutsideCards(cardsToShow(parseQueryParams(ctx).card, problems)).map((name) => [name, null]),
+        listFieldsOutsideCards(listFileCardsToEdit(parseQueryParams(ctx).card, problems)).map((name) => [name, null]),
       ),
       // The order number field appears only after validation has asked for an order and explained why.
       orderNumber: values?.orderNumber || problems.some(({field}) => field === 'orderNumber') ? {} : null,
@@ -133,7 +138,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     suggest: async (row, ctx) => (await loadCorrectionRequestPrefill(ctx, deps, row.id))?.values,
     version: (row) => row.version,
     merges: true,
-    follows: readPostHolding,
+    follows: describePositionVacancyEffect,
     view: 'personnel/official/form',
     async model(row, shown, ctx) {
       const {caller, lang} = ctx.state
@@ -141,7 +146,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       const history = shown.state.refused ? await loadTimeline(deps, caller, 'Official', row.id, lang) : null
       const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
       const asks = await loadCorrectionRequestPrefill(ctx, deps, row.id)
-      const cards = cardsToShow(parseQueryParams(ctx).card, shown.state.problems)
+      const cards = listFileCardsToEdit(parseQueryParams(ctx).card, shown.state.problems)
       const context = {
         ...(await contextOf(ctx, deps)),
         maskedId: readMaskedNationalId(deps, row),
@@ -196,7 +201,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       reason: correctionReason,
     },
     page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}]}),
-    run: (tx, {id}, input, {param}) => reclassifyExit(tx, id, param('row'), input),
+    run: (tx, {id}, input, {param}) => reclassifyOfficialDeparture(tx, id, param('row'), input),
     flash: 'official.form.reclassification.said',
   })
   form('attached', {
@@ -205,7 +210,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     view: fileView,
     model: (row, {state}, ctx) => filePage(ctx, deps, row, {upload: state}),
     run: (tx, {id}, input) => attachDocuments(tx, deps, id, input),
-    flash: (attached) => attachedFlash('official.said.attached', attached),
+    flash: (attached) => buildUploadSuccessMessage('official.said.attached', attached),
   })
   form('removed', {
     postTo: `${officialRoutePath}/documents/:file/removal`,
@@ -219,7 +224,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
  * @throws Refusal `not-found` if the user may not see the official
  */
 async function requireOfficial(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
-  return orNotFound(await visibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
+  return orNotFound(await findVisibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function officialToCorrect(ctx: Ctx, deps: Deps): Promise<OfficialRow> {

@@ -5,7 +5,7 @@ import {type FileView, filesOfRecord, toFileView} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {type Day, type Lang, maskNationalId} from '#thai'
 import {loadRecordPanels, type Panel} from '#web'
-import {documentsField} from '../../abilities.ts'
+import {fileDocumentsPermissionField} from '../../abilities.ts'
 import {certificatesPanel, listVisibleCertificatesOfOfficial} from '../../certificate/certificate.page.ts'
 import type {CertificateRow} from '../../certificate/certificate.store.ts'
 import {listFormerFiles} from '../../duplicate/file-links.ts'
@@ -18,11 +18,11 @@ import {actingPanel} from '../../order/acting/acting.panel.ts'
 import {listPersonnelFileOrders, ordersPanel, type PersonnelFileOrder} from '../../order/list/list.official.ts'
 import {ownCorrectionRequestsPanel} from '../../owner/owner.page.ts'
 import {officialPositionPanel} from '../../position/position.page.ts'
-import {isPostShared} from '../../position/shared-post.store.ts'
+import {isPositionNumberShared} from '../../position/shared-post.store.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {lostRolesPanel} from '../forthcoming/index.ts'
 import {type DatedRows, loadPersonnelFileRows} from '../official-file.store.ts'
-import {type OfficialRow, readableNationalId} from '../official-row.ts'
+import {type OfficialRow, tryDecryptNationalId} from '../official-row.ts'
 import {readStudyingOfficials} from '../study-leave.store.ts'
 import {isPhoto, officialDocumentSubject} from './documents.ts'
 
@@ -99,7 +99,7 @@ export async function readOfficialFile(
     {asOf: deps.clock.today(), knownOn: null},
   )
   const files = may('photo') ? await filesOfRecord(deps.db, officialDocumentSubject, row.id) : []
-  const documents = (may(documentsField) ? files : [])
+  const documents = (may(fileDocumentsPermissionField) ? files : [])
     .filter((file) => !isPhoto(file))
     .map((file) => ({
       ...toFileView(deps, file, translator(lang)),
@@ -110,7 +110,7 @@ export async function readOfficialFile(
     ...payload,
     row: {...row, education: formatHighestEducation(row.education, degrees.map(({entry}) => entry).reverse())},
     history: await loadTimeline(deps, caller, 'Official', row.id, lang),
-    documents: may(documentsField) ? documents : null,
+    documents: may(fileDocumentsPermissionField) ? documents : null,
     hasPhoto: files.some(isPhoto),
     panels: [
       ...(await ownCorrectionRequestsPanel(deps, caller, row.id, lang)),
@@ -121,13 +121,13 @@ export async function readOfficialFile(
       ...(await lostRolesPanel(deps, caller, row.id, lang)),
       ...(await loadRecordPanels(deps, caller, {subject: 'Official', id: row.id}, lang)),
     ],
-    postShared: canCorrect && (await isPostShared(deps.db, row)),
+    postShared: canCorrect && (await isPositionNumberShared(deps.db, row)),
     maskedId: may('nationalId') ? readMaskedNationalId(deps, row) : null,
   }
 }
 
 /** Returns an official's masked national ID, or null if it cannot be decrypted. */
 export function readMaskedNationalId({keys}: Pick<Deps, 'keys'>, row: OfficialRow): string | null {
-  const nationalId = readableNationalId(keys, row)
+  const nationalId = tryDecryptNationalId(keys, row)
   return nationalId === null ? null : maskNationalId(nationalId)
 }

@@ -3,7 +3,7 @@
 
 import type {Translate} from '#core'
 import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
-import {certificateEvents} from '../../certificate/certificate.page.ts'
+import {buildCertificateTimelineItems} from '../../certificate/certificate.page.ts'
 import {isRowValidAsKnownOn, type PersonnelEntry, type RegisterMoment} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {describeEntry} from '../../entry/entry-summary.ts'
@@ -160,6 +160,9 @@ export function collectCareerTimelineSources(
     moment,
     today,
     restsOn: mapOrderCitationsByRow(orders, t),
-    more: [...listStandaloneOrderEvents(orders, wrote, {moment, t}), ...certificateEvents(certificates, moment, t)],
+    more: [
+      ...listStandaloneOrderEvents(orders, wrote, {moment, t}),
+      ...buildCertificateTimelineItems(certificates, moment, t),
+    ],
   }
 }

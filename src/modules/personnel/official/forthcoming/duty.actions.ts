@@ -2,7 +2,12 @@
 // office.
 
 import {loadRecordEvents, type Reader, type RecordedEvent, readInBatches, type Tx} from '#core'
-import {type EndedDuty, endAccountSessions, invalidateAbility, revokeGrantsForEndedDuty} from '#services/accounts'
+import {
+  endAccountSessions,
+  invalidateAbility,
+  type OfficialPostEnding,
+  revokeGrantsForEndedDuty,
+} from '#services/accounts'
 import {endMandatesOfOfficials} from '#services/mandates'
 import {bangkokDay, type Day} from '#thai'
 import {loadServiceTimelines} from '../../departure/departure.store.ts'
@@ -29,11 +34,11 @@ export const roleEndedByRetirementReason = 'เกษียณอายุรา
  * Matches the events that may change an official's status, unit or retirement date. Unit mergers are excluded, because
  * they move whole units with their staff.
  */
-export const dutyChangeEventPattern =
+export const roleAffectingEventPattern =
   /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|order-undone|took-effect|withdrawn)$/
 
 export async function endRolesOnOfficialEvents(tx: Tx, officials: readonly RecordedEvent[]): Promise<void> {
-  const changed = officials.filter(({type}) => dutyChangeEventPattern.test(type))
+  const changed = officials.filter(({type}) => roleAffectingEventPattern.test(type))
   if (changed.length === 0) return
   const officialIds = [...new Set(changed.map(({subjectId}) => subjectId))]
   // Invalidate cached permissions even if no role ends: appraisers and task owners have permissions without a role.
@@ -50,7 +55,7 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
   for (const {accountId, officialId, status, isElsewhere} of holders) {
     const begun = begunOf(officialId)
     const expected = expectedOf(officialId)
-    async function end(on: Day, reason: string, stays: EndedDuty['stays'] = (fromDay) => fromDay >= on) {
+    async function end(on: Day, reason: string, stays: OfficialPostEnding['stays'] = (fromDay) => fromDay >= on) {
       const lost = {on, reason, stays, ...describeCause(tx.db, officialId)}
       await endMandatesOfOfficials(tx, [officialId], on, lost)
       await revokeGrantsForEndedDuty(tx, accountId, lost)
@@ -74,7 +79,11 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
  * after the official's expected arrival. A future role granted during the absence is also kept until its start date, so
  * that HR has time to record the order for the arrival.
  */
-function buildUpcomingRoleTest(begun: ServiceTimeline, expected: ServiceTimeline, today: Day): EndedDuty['stays'] {
+function buildUpcomingRoleTest(
+  begun: ServiceTimeline,
+  expected: ServiceTimeline,
+  today: Day,
+): OfficialPostEnding['stays'] {
   const away = begun.statuses.at(-1)
   const arrival = listOffDutyPeriods(expected).find(({until}) => until && until > (away?.day ?? ''))?.until
   return (fromDay, givenAt) =>
@@ -90,7 +99,7 @@ const describeCause = (db: Reader, officialId: string) => ({
   async enteredBy() {
     for (const {type, accountId, payload} of await loadRecordEvents(db, 'Official', officialId)) {
       const orderId = payload?.after?.orderId
-      if (dutyChangeEventPattern.test(type) && (accountId || orderId))
+      if (roleAffectingEventPattern.test(type) && (accountId || orderId))
         return accountId ?? findOrderAuthorAccount(db, String(orderId))
     }
     return null
@@ -101,7 +110,7 @@ const describeCause = (db: Reader, officialId: string) => ({
  * Lists the ids of officials who have a role or mandate. They are checked nightly, because no event marks reaching the
  * retirement date.
  */
-export async function officialsWithRole(db: Reader): Promise<string[]> {
+export async function listOfficialIdsWithRole(db: Reader): Promise<string[]> {
   const rows = await db
     .selectFrom('account')
     .select('officialId')

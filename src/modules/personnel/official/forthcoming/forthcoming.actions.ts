@@ -18,7 +18,7 @@ import {
   updateOfficial,
 } from '../official-file.store.ts'
 import {type OfficialRow, readOfficialField, recalculateOfficialColumns} from '../official-row.ts'
-import {endRolesAfterDeparture, officialsWithRole} from './duty.actions.ts'
+import {endRolesAfterDeparture, listOfficialIdsWithRole} from './duty.actions.ts'
 
 /** Applies all changes of an official whose day has come. */
 export async function applyDueOfficialChanges(tx: Tx, officialId: string): Promise<void> {
@@ -92,6 +92,6 @@ export const applyDueChangesNightly: JobRunner = async (deps, {caller, signal}) 
     if (signal.aborted) return done < due.length ? null : {officials: due.length}
     await transact(deps, caller, (tx) => applyDueOfficialChanges(tx, id))
   }
-  await transact(deps, caller, async (tx) => endRolesAfterDeparture(tx, await officialsWithRole(tx.db)))
+  await transact(deps, caller, async (tx) => endRolesAfterDeparture(tx, await listOfficialIdsWithRole(tx.db)))
   return {officials: due.length}
 }

@@ -33,13 +33,13 @@ const selectRevokedGrants = (db: Reader, {since, day}: Since) =>
     .orderBy('roleGrant.id')
 
 /** Selects the role grants that were revoked since a timestamp and have not been granted again. */
-export const revokedRoles = cachedQuery(selectRevokedGrants)
+export const listRevokedRoleGrants = cachedQuery(selectRevokedGrants)
 
 /**
  * Selects the revoked role grants, not granted again, whose holder's posting or status was corrected after the
  * revocation.
  */
-export const rolesRevokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
+export const listRolesRevokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
   selectRevokedGrants(db, since).where(({or, exists, selectFrom}) =>
     or(
       (['officialPosting', 'officialStatus'] as const).map((table) =>
@@ -55,7 +55,7 @@ export const rolesRevokedBeforeCorrection = cachedQuery((db: Reader, since: Sinc
 )
 
 /** Selects the mandates that were ended early, except those whose order was corrected or cancelled by a later order. */
-export const endedMandates = cachedQuery((db: Reader, {day}: {day: string}) =>
+export const listMandatesEndedEarly = cachedQuery((db: Reader, {day}: {day: string}) =>
   db
     .selectFrom('mandate')
     .innerJoin('account', 'account.id', 'mandate.accountId')

@@ -22,14 +22,14 @@ import type {Panel} from '#web'
 import {loadServiceTimeline, selectPendingOrderLines} from '../../departure/departure.store.ts'
 import {findReachedRetirementDate, listMoveDates, listOffDutyPeriods} from '../../departure/departure.ts'
 import {officialPath} from '../official.ts'
-import {visibleOfficial} from '../official-file.store.ts'
+import {findVisibleOfficial} from '../official-file.store.ts'
 import {offDutyStatuses} from '../official-status.ts'
-import {dutyChangeEventPattern, roleEndedByMoveReason, roleEndedByRetirementReason} from './duty.actions.ts'
-import {endedMandates, revokedRoles, rolesRevokedBeforeCorrection} from './lost-roles.store.ts'
+import {roleAffectingEventPattern, roleEndedByMoveReason, roleEndedByRetirementReason} from './duty.actions.ts'
+import {listMandatesEndedEarly, listRevokedRoleGrants, listRolesRevokedBeforeCorrection} from './lost-roles.store.ts'
 
 const shownDays = 90
 
-type Revoked = Awaited<ReturnType<typeof rolesRevokedBeforeCorrection>>[number]
+type Revoked = Awaited<ReturnType<typeof listRolesRevokedBeforeCorrection>>[number]
 
 const revocationOf = async (db: Reader, id: string) =>
   (await loadRecordEvents(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
@@ -72,7 +72,9 @@ async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
 }
 
 export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
-  const changed = new Set(events.filter(({type}) => dutyChangeEventPattern.test(type)).map(({subjectId}) => subjectId))
+  const changed = new Set(
+    events.filter(({type}) => roleAffectingEventPattern.test(type)).map(({subjectId}) => subjectId),
+  )
   // Also check officials with a pending retirement order. An order that sets a later retirement date extends their
   // service as soon as it is issued, so roles ended at retirement age may need restoring.
   if (events.some(({subject}) => subject === 'Order'))
@@ -80,8 +82,8 @@ export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Pr
       changed.add(officialId)
   if (changed.size === 0) return
   const ever = {since: '', day: tx.today}
-  const corrected = once(async () => pluckIds(await rolesRevokedBeforeCorrection(tx.db, ever)))
-  for (const grant of await revokedRoles(tx.db, ever)) {
+  const corrected = once(async () => pluckIds(await listRolesRevokedBeforeCorrection(tx.db, ever)))
+  for (const grant of await listRevokedRoleGrants(tx.db, ever)) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
     // Never restore a role that an administrator revoked, or that was ended through another personnel file.
     if (revocation?.payload?.after?.officialId !== grant.officialId) continue
@@ -90,7 +92,7 @@ export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Pr
     else if (revocation.payload?.reason === roleEndedByRetirementReason || (await corrected()).includes(grant.id))
       await followCorrectedDay(tx, grant)
   }
-  for (const {officialId, ...row} of await endedMandates(tx.db, {day: tx.today}))
+  for (const {officialId, ...row} of await listMandatesEndedEarly(tx.db, {day: tx.today}))
     if (changed.has(officialId) && (await endingDays(tx.db, {...row, officialId}, tx.today)).length === 0)
       await restoreMandate(tx, row, officialId)
   await tx.flush()
@@ -99,7 +101,7 @@ export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Pr
 const canGrantRoles = (ability: Ability) => can(ability, 'create', 'Account', {})
 
 async function canCorrectFile(db: Reader, ability: Ability, officialId: string): Promise<boolean> {
-  const row = await visibleOfficial(db, ability, officialId)
+  const row = await findVisibleOfficial(db, ability, officialId)
   return row !== undefined && can(ability, 'correct', 'Official', row)
 }
 
@@ -108,7 +110,7 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
   const since = addMs(clock.now(), -shownDays * dayMs)
   const lost: Revoked[] = []
   // Query by date instead of timestamp, so that the result can be cached.
-  for (const grant of await rolesRevokedBeforeCorrection(db, {since: since.slice(0, 10), day: clock.today()})) {
+  for (const grant of await listRolesRevokedBeforeCorrection(db, {since: since.slice(0, 10), day: clock.today()})) {
     if ((grant.revokedAt ?? '') < since || (officialId && grant.officialId !== officialId)) continue
     const maySee = canGrantRoles(ability) || (await canCorrectFile(db, ability, grant.officialId))
     if (maySee && (await isRevocationUnfounded(db, grant, clock.today()))) lost.push(grant)

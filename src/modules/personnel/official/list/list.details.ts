@@ -1,21 +1,21 @@
 // Adds the features of a roster to the staff list: extra columns and filters, sorting, counts and saved lists.
 import {canSome, type Deps, type Translate} from '#core'
 import {once, pluckIds} from '#lib'
-import {arrangeList} from '#services/lists'
+import {applyListSortAndGrouping} from '#services/lists'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
 import {type Ctx, getPageReader, withQuery} from '#web'
 import type {RegisterMoment} from '../../entry/entry.ts'
-import {buildRosterFilters, rosterChoiceToQuery, rosterFacets} from '../../roster/choice.ts'
+import {buildRosterFilters, rosterChoiceToQuery, rosterFilterValues} from '../../roster/choice.ts'
 import type {RosterColumnName} from '../../roster/columns.ts'
 import {recordRosterViewed} from '../../roster/roster.export.ts'
 import {buildRosterCells, buildRosterHeadings, listRosterCaveats, rosterFilterLabels} from '../../roster/roster.page.ts'
-import {openRoster} from '../../roster/roster.read.ts'
+import {createRosterLoader} from '../../roster/roster.read.ts'
 import {rosterListColumns} from '../../roster/roster.source.ts'
 import {canListOfficials, rosterChoicePath, rosterPath} from '../../roster/roster.ts'
 import {pickRosterParameters, staffListToRosterChoice, toStaffListParameter} from '../../roster/staff-list.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {officialsPath} from '../official.ts'
-import {anyStatus, atWork, inService, onStudyLeave} from '../official-status.ts'
+import {anyStatus, atWorkStatus, inServiceFilter, onStudyLeave} from '../official-status.ts'
 import {readStudyingOfficials} from '../study-leave.store.ts'
 import {loadOfficialListPage} from './list.read.ts'
 import {officialListPageSize, parseOfficialListFilter} from './list.ts'
@@ -35,7 +35,7 @@ const defaultColumns: readonly RosterColumnName[] = [
  * Prepares the staff list's extra columns, filters and sorting. `list.rows` is null if the query uses none of them.
  * @throws Refusal `invalid`
  */
-export async function openStaffList(
+export async function prepareStaffList(
   ctx: Ctx,
   deps: Deps,
   query: Record<string, string>,
@@ -49,12 +49,12 @@ export async function openStaffList(
   const hasRoster = canListOfficials(ability) && !moment?.knownOn
   const details = hasRoster ? pickRosterParameters(query) : []
   const choose = once(() => staffListToRosterChoice(query, filter, moment?.asOf ?? null, ability))
-  const open = once(() => openRoster(deps, ability, 'read', choose()))
+  const open = once(() => createRosterLoader(deps, ability, 'read', choose()))
   // Filtering by 'at work' or 'on study leave' must take approved study leave into account. The list's database index
   // cannot do that, because it holds only the status stored in the personnel file.
   const dependsOnLeave =
     hasRoster &&
-    (filter.only.status === atWork || filter.only.status === onStudyLeave) &&
+    (filter.only.status === atWorkStatus || filter.only.status === onStudyLeave) &&
     (await readStudyingOfficials(deps.db, moment?.asOf ?? today)).size > 0
   let arrangedBy: RosterColumnName[] = []
 
@@ -68,7 +68,7 @@ export async function openStaffList(
 
   const columns = hasRoster ? rosterListColumns(ability, directory, t) : []
   const source = {columns, readAll, filtersInMemory: details.length > 0 || dependsOnLeave}
-  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
+  const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
 
   /**
    * Loads the staff list's optional parts: the extra columns with their values, the badges that show extra filters, and
@@ -128,7 +128,7 @@ export async function openStaffList(
   }
 }
 
-const isKnownStatus = (status = anyStatus): boolean => [inService, ...rosterFacets.status].includes(status)
+const isKnownStatus = (status = anyStatus): boolean => [inServiceFilter, ...rosterFilterValues.status].includes(status)
 
 /** Builds shortcuts to the most common staff list queries, limited to columns that the user may read. */
 function quickFilters(offered: string[], today: Day, t: Translate) {

@@ -2,16 +2,16 @@
 
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
+import type {ExportCellValue} from '#lib/sheets'
 import {exportSheetFile, type Sheet, type SheetLoader} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {RegisterMoment} from '../../entry/entry.ts'
 import {loadImportDirectory} from '../../import/import-directory.ts'
 import type {UnitNames} from '../../import/import-row.ts'
-import {type UnitDirectory, unitDirectory, unitExportEvent} from '../../unit/unit-directory.ts'
+import {createUnitExportEventBuilder, type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../../workbook/columns.ts'
 import {parseMomentParams} from '../moment/moment.page.ts'
-import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
+import {nationalIdIndex, type OfficialValues, tryDecryptNationalId} from '../official-row.ts'
 import {resolveOfficialStatus} from '../official-status.ts'
 import {findOfficialByIdIndex, type OfficialListCursor} from '../search/index.ts'
 import {
@@ -23,11 +23,11 @@ import {
 import {buildPastOfficialListQuery, chooseOfficialListStrategy, countExportableOfficials} from './list.read.ts'
 import {
   applyFilterToOfficialScope,
+  listUnitAndSubunitIds,
   type OfficialListFilter,
   type OfficialListParams,
   parseOfficialListFilter,
   resolveOfficialScope,
-  unitsWithin,
 } from './list.ts'
 
 export const officialExportFormats = ['xlsx', 'csv'] as const
@@ -69,7 +69,7 @@ async function buildSheet(
       filter.text === '' && moment === null
         ? await countExportableOfficials(deps.db, ability, {filter, directory})
         : null,
-    eventOf: officialExportEvent(ability, filter.unit, directory, {
+    eventOf: createOfficialExportEventBuilder(ability, filter.unit, directory, {
       day: asOf,
       ...(moment?.knownOn ? {knownOn: moment.knownOn} : {}),
       ...filter.only,
@@ -81,21 +81,21 @@ async function buildSheet(
  * Creates the builder of the audit event for an export of officials. The event belongs to the filtered unit, or else to
  * the highest unit in the user's scope.
  */
-export function officialExportEvent(
+export function createOfficialExportEventBuilder(
   ability: Ability,
   unit: string,
   directory: UnitDirectory,
   params: Record<string, unknown> = {},
 ): Sheet['eventOf'] {
   const unitId = unitOf(ability, unit, directory)
-  return unitExportEvent('personnel.official.exported', unitId, params)
+  return createUnitExportEventBuilder('personnel.official.exported', unitId, params)
 }
 
 async function* rowsOf(deps: Deps, caller: Caller, filter: OfficialListFilter, directory: UnitDirectory, asOf: Day) {
   const chosen = await buildSelection(deps, caller.ability, filter, directory)
   const {namesOf} = await loadImportDirectory(deps.db, caller.ability)
   for await (const some of officialsOn(deps, caller, chosen, asOf))
-    for (const {row, values} of some) yield rowOf(readableNationalId(deps.keys, row) ?? '', values, namesOf)
+    for (const {row, values} of some) yield rowOf(tryDecryptNationalId(deps.keys, row) ?? '', values, namesOf)
 }
 
 /** Loads the officials to export when the staff list is viewed as of a past date. */
@@ -113,7 +113,7 @@ async function* pastRows(
     const {officials, last} = await loadPastOfficialExportBatch(deps.db, ability, chosen, moment, from)
     if (!last) return
     from = last
-    for (const {row, values} of officials) yield rowOf(readableNationalId(deps.keys, row) ?? '', values, namesOf)
+    for (const {row, values} of officials) yield rowOf(tryDecryptNationalId(deps.keys, row) ?? '', values, namesOf)
   }
 }
 
@@ -129,7 +129,7 @@ async function buildSelection(
   const id = readNationalId(filter.text)
   const holder = id.ok ? await findOfficialByIdIndex(db, nationalIdIndex(keys, id.id)) : undefined
   if (!holder) return {...narrowed, ...(await chooseOfficialListStrategy(db, scope, filter, narrowed))}
-  const within = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const within = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   return {units: [], own: {id: holder.id, within}, only: filter.only, text: '', wide: false}
 }
 
@@ -152,10 +152,10 @@ async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: Offici
   }
 }
 
-function rowOf(nationalId: string, official: OfficialValues, namesOf: UnitNames): WrittenCell[] {
+function rowOf(nationalId: string, official: OfficialValues, namesOf: UnitNames): ExportCellValue[] {
   const unit = namesOf(official.unitId)
-  const day = (value: Day | null): WrittenCell => (value === null ? null : {date: value})
-  const cells: Record<PersonnelColumnField, WrittenCell> = {
+  const day = (value: Day | null): ExportCellValue => (value === null ? null : {date: value})
+  const cells: Record<PersonnelColumnField, ExportCellValue> = {
     nationalId,
     title: official.title,
     firstName: official.firstName,

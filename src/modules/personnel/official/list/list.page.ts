@@ -7,7 +7,7 @@ import {rosterPath} from '../../roster/roster.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {buildAsOfControls, type MomentParams, momentToQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, officialsPath} from '../official.ts'
-import {anyStatus, atWork, inService} from '../official-status.ts'
+import {anyStatus, atWorkStatus, inServiceFilter} from '../official-status.ts'
 import type {OfficialListRow} from '../search/index.ts'
 import type {OfficialListResult} from './list.read.ts'
 import {
@@ -29,7 +29,7 @@ const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirector
   unit: directory.get(row.unitId ?? '')?.label ?? '',
   personnelType: row.personnelType,
   status: row.status,
-  absence: row.status === atWork ? '' : (row.status ?? ''),
+  absence: row.status === atWorkStatus ? '' : (row.status ?? ''),
 })
 
 /**
@@ -47,7 +47,7 @@ type FilterControls = {
 
 /** Lists the filters that the user has set, as query parameters. The default status, in service, is left out. */
 export const listActiveOfficialFilters = (filter: OfficialListFilter, without: string[] = []) =>
-  officialFilterToParams(filter, filter.only.status === inService ? [...without, 'status'] : without)
+  officialFilterToParams(filter, filter.only.status === inServiceFilter ? [...without, 'status'] : without)
 
 const cachedFrame = createObjectCache<UnitDirectory, FilterControls>(500)
 
@@ -82,7 +82,7 @@ function buildRosterLink(filter: OfficialListFilter): string {
   const others = officialFilterToParams(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
   return withQuery(rosterPath, {
     kind,
-    status: status === inService ? null : status,
+    status: status === inServiceFilter ? null : status,
     within: String(new URLSearchParams(others)) || null,
   })
 }
@@ -171,7 +171,7 @@ function describeList(
   t: Translate,
 ) {
   const kind = filter.only.personnelType ?? t('personnel.official.list.everybody')
-  const who = filter.only.status === inService ? t('personnel.official.list.inService', {who: kind}) : kind
+  const who = filter.only.status === inServiceFilter ? t('personnel.official.list.inService', {who: kind}) : kind
   const where = filter.unit === '' ? t('personnel.official.list.yourUnits') : (directory.get(filter.unit)?.label ?? '')
   const count = total ?? (earlier || later ? null : rows.length)
   if (params.moment && count === null) return t('entry.moment.sentence', {who, where})

@@ -8,12 +8,12 @@ import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {nationalIdIndex} from '../official-row.ts'
 import {
   bucketsFor,
-  countCellMatches,
   findOfficialByIdIndex,
   findOfficialCountCell,
   listOfficials,
   listPastOfficials,
   loadOfficialCounts,
+  matchesOfficialCountFilter,
   type OfficialListCursor,
   type OfficialListQuery,
   type OfficialListRow,
@@ -24,6 +24,7 @@ import {
 import {
   applyFilterToOfficialScope,
   type FilteredOfficialScope,
+  listUnitAndSubunitIds,
   type OfficialListFilter,
   type OfficialListParams,
   type OfficialScope,
@@ -32,7 +33,6 @@ import {
   parseOfficialListFilter,
   resolveOfficialScope,
   shouldScanAllOfficials,
-  unitsWithin,
 } from './list.ts'
 
 export type OfficialListResult = {
@@ -80,7 +80,7 @@ async function byNationalId(
   const found = await findOfficialByIdIndex(db, nationalIdIndex(keys, read.id))
   if (!found || !can(ability, 'read', 'Official', found, 'nationalId')) return null
   const {only, unit} = filter
-  const within = unit === '' ? null : unitsWithin(directory, unit)
+  const within = unit === '' ? null : listUnitAndSubunitIds(directory, unit)
   const params = {units: [], own: {id: found.id, within}, only, text: '', wide: false}
   return listOfficials(db, {...params, from: null, back: false, limit: 1})
 }
@@ -149,7 +149,7 @@ async function countMatches(
   const cell = own ? await findOfficialCountCell(db, own.id) : null
   const aside =
     cell !== null &&
-    countCellMatches(cell, only) &&
+    matchesOfficialCountFilter(cell, only) &&
     (own?.within ? own.within.includes(cell.unitId) : !units?.includes(cell.unitId))
   return {
     shown: among + (aside ? 1 : 0),
@@ -199,6 +199,6 @@ export async function buildPastOfficialListQuery(
   const everywhere = {...filter, unit: '', only: {}, key: ''}
   const reach = applyFilterToOfficialScope(scope, everywhere, directory)
   const {wide, shelves: buckets} = await chooseOfficialListStrategy(db, scope, everywhere, reach)
-  const within = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const within = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   return {...reach, only: filter.only, within, wide: wide || within !== null, shelves: buckets}
 }

@@ -22,9 +22,9 @@ import {pickRosterParameters} from '../../roster/staff-list.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {momentToQueryParams, parseMomentParams} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPersonnelFilePath, personnelTypes} from '../official.ts'
-import {anyStatus, inService, officialStatuses} from '../official-status.ts'
+import {anyStatus, inServiceFilter, officialStatuses} from '../official-status.ts'
 import {readStudyingOfficials, withStudyLeave} from '../study-leave.store.ts'
-import {openStaffList} from './list.details.ts'
+import {prepareStaffList} from './list.details.ts'
 import {officialExportFormats, officialsSheet} from './list.export.ts'
 import {listActiveOfficialFilters, officialsPage} from './list.page.ts'
 import {
@@ -147,10 +147,10 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   // The default filter 'in service' is not applied for API clients, which have always received everyone, or for users
   // who see only their own file.
   const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && canListOfficials(ability)
-  const query = isDefaultStatus ? {...sentQuery, status: inService} : sentQuery
+  const query = isDefaultStatus ? {...sentQuery, status: inServiceFilter} : sentQuery
   const params = parseMomentParams(query, reader.today)
   const {moment} = params
-  const {list, details, detailed, choiceLink, quickFilters} = await openStaffList(ctx, deps, query, moment)
+  const {list, details, detailed, choiceLink, quickFilters} = await prepareStaffList(ctx, deps, query, moment)
   const read = list.rows
     ? {
         rows: list.rows,

@@ -1,7 +1,7 @@
 // Decides which officials a list shows: those the reader may see, narrowed by the filter.
 
 import {type Ability, type Action, listPermissionBranches, splitRulesIntoBranches} from '#core'
-import {searchText, splitTitle, stripThousandsSeparators} from '#thai'
+import {buildNormalisedSearchText, splitTitle, stripThousandsSeparators} from '#thai'
 import {collectUnitSubtree} from '../../unit/unit.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {anyStatus} from '../official-status.ts'
@@ -128,7 +128,7 @@ export type FilteredOfficialScope = Pick<OfficialListQuery, 'units' | 'own' | 'o
 
 /** The text to look for, without the title before a name, because titles are stored separately. */
 const normaliseSearchText = (text: string): string =>
-  text === '' ? '' : searchText(splitTitle(text)?.rest ?? stripThousandsSeparators(text))
+  text === '' ? '' : buildNormalisedSearchText(splitTitle(text)?.rest ?? stripThousandsSeparators(text))
 
 /**
  * Restricts the user's scope by the filter: to a unit with its subunits, to the chosen field values, and to the search
@@ -141,7 +141,7 @@ export function applyFilterToOfficialScope(
 ): FilteredOfficialScope {
   const shared = {only, text: normaliseSearchText(text), nowOnly: scope.nowOnly}
   if (unit === '') return {...shared, units: scope.units, own: scope.own ? {id: scope.own, within: null} : null}
-  const within = unitsWithin(directory, unit)
+  const within = listUnitAndSubunitIds(directory, unit)
   const reached = scope.units === null ? null : new Set(scope.units)
   const elsewhere = reached ? within.filter((id) => !reached.has(id)) : []
   return {
@@ -154,7 +154,7 @@ export function applyFilterToOfficialScope(
 const cache = new WeakMap<UnitDirectory, Map<string, string[]>>()
 
 /** A unit and everything that belongs to it; empty if there is no such unit. */
-export function unitsWithin(directory: UnitDirectory, unit: string): string[] {
+export function listUnitAndSubunitIds(directory: UnitDirectory, unit: string): string[] {
   if (!directory.has(unit)) return []
   const known = cache.get(directory) ?? new Map<string, string[]>()
   cache.set(directory, known)

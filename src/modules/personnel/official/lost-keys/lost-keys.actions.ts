@@ -8,7 +8,7 @@ import {retireSigningKeys} from '#services/seals'
 import {loadImportDirectory} from '../../import/import-directory.ts'
 import {findUploaderOffice} from '../../workbook/office.ts'
 import {readOfficialsFile} from '../../workbook/read-officials-file.ts'
-import {encryptNationalId, nationalIdIndex, readableNationalId} from '../official-row.ts'
+import {encryptNationalId, nationalIdIndex, tryDecryptNationalId} from '../official-row.ts'
 import {expireImports, selectOfficialIdentities, storeNationalId} from './lost-keys.store.ts'
 
 type Person = {firstName: string; surname: string; birthDate: string | null}
@@ -36,7 +36,7 @@ export async function adoptNewKeys(
     await expireImports(tx.db, tx.now)
     const counts = {given: 0, missing: 0}
     for (const row of await selectOfficialIdentities(tx.db)) {
-      if (readableNationalId(keys, row) !== null) continue
+      if (tryDecryptNationalId(keys, row) !== null) continue
       const [found, ...others] = known.get(identityKey(row)) ?? []
       if (!found || others.length > 0) {
         counts.missing++

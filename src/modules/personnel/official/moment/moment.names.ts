@@ -15,7 +15,7 @@ export async function loadOfficialNamesOnDate(db: Reader, ids: string[], on: Day
 }
 
 /** Loads the names that officials had on a date, only for officials who changed their name afterwards. */
-export async function formerNameParts(db: Reader, ids: string[], on: Day): Promise<Map<string, OfficialNameParts>> {
+export async function loadFormerNameParts(db: Reader, ids: string[], on: Day): Promise<Map<string, OfficialNameParts>> {
   const names = new Map<string, OfficialNameParts>()
   for (const [id, entries] of await loadNameChangeEntries(db, ids)) {
     const shown = listEntriesAsOf(entries, {shape: 'succession'}, {asOf: on, knownOn: null}, true)
@@ -25,8 +25,8 @@ export async function formerNameParts(db: Reader, ids: string[], on: Day): Promi
   return names
 }
 
-export const formerOfficialNames = async (db: Reader, ids: string[], on: Day): Promise<Map<string, string>> =>
-  new Map([...(await formerNameParts(db, ids, on))].map(([id, name]) => [id, fullName(name)]))
+export const loadFormerOfficialNames = async (db: Reader, ids: string[], on: Day): Promise<Map<string, string>> =>
+  new Map([...(await loadFormerNameParts(db, ids, on))].map(([id, name]) => [id, fullName(name)]))
 
 /** Loads the date on which each official took their current name, only for officials who have changed their name. */
 export async function loadLatestNameChangeDates(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {

@@ -1,18 +1,18 @@
 import {can, canSome} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {isOrderCorrectable, orderCorrectionPath} from '../../order/correction/correction.ts'
-import {findPendingOrdersByOfficial, firstProbationOrder} from '../../order/list/list.store.ts'
+import {findFirstProbationResultOrder, findPendingOrdersByOfficial} from '../../order/list/list.store.ts'
 import {newOrderForOfficialPath} from '../../order/order.ts'
 import {findNextOrderIssuingForm} from '../../order/rule-subject/rule-subject.forms.ts'
 import {isProbationResultKey} from '../../probation/occurrences.ts'
-import {probationEvaluationPath, probationRule} from '../../probation/probation.ts'
+import {probationEvaluationPath, probationRuleId} from '../../probation/probation.ts'
 import {officialPath} from '../official.ts'
-import {visibleOfficial} from '../official-file.store.ts'
+import {findVisibleOfficial} from '../official-file.store.ts'
 
 /**
  * Finds the form on which a user can fix a rule breach that a compliance check found in an official's personnel file.
  */
-export const findOfficialResolutionForm: RuleSubject['mend'] = async (id, fact, context) => {
+export const findFormToFixOfficialBreach: RuleSubject['mend'] = async (id, fact, context) => {
   const {deps, caller, ruleId, occurrence, isPast} = context
   const {ability, actor} = caller
   if (isProbationResultKey(occurrence) && !isPast) {
@@ -26,17 +26,17 @@ export const findOfficialResolutionForm: RuleSubject['mend'] = async (id, fact, 
     return {href: form, isAllowed: canSome(ability, 'draft', 'Order') && actor.officialId !== id}
   }
   if (isProbationResultKey(occurrence)) {
-    const order = await firstProbationOrder(deps.db, id)
+    const order = await findFirstProbationResultOrder(deps.db, id)
     if (!order || !isOrderCorrectable(order)) return null
     const isAllowed = can(ability, 'correct', 'OrderLine', {...order, officialId: id}) && actor.officialId !== id
     return {href: orderCorrectionPath(order.id), isAllowed}
   }
   const href =
-    ruleId === probationRule
+    ruleId === probationRuleId
       ? `${probationEvaluationPath(id)}?stage=${occurrence}`
       : `${officialPath(id)}/correction#f-${fact}`
   if (actor.officialId !== null || !canSome(ability, 'correct', 'Official')) return href
   // An account that is not linked to an official may not correct a personnel file with the same name as the account.
-  const row = await visibleOfficial(deps.db, ability, id)
+  const row = await findVisibleOfficial(deps.db, ability, id)
   return {href, isAllowed: row !== undefined && can(ability, 'correct', 'Official', row)}
 }

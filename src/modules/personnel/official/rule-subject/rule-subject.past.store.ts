@@ -1,21 +1,21 @@
 import {inBatches, type Reader, readInBatches, type Writer} from '#core'
 import type {Day} from '#thai'
-import type {CircumstancePastTable} from '../../tables.ts'
+import type {ProbationAndAbsenceHistoryTable} from '../../tables.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {circumstanceFields, pickCircumstances} from './rule-subject.ts'
+import {pickProbationAndAbsence, probationAndAbsenceFields} from './rule-subject.ts'
 
 /**
  * Archives an official's probation and absence values before a change, with the date until which they applied. A second
  * change on the same day archives nothing, because a mistake corrected that day was never true. If an order makes the
  * change, `id` is its entry's id.
  */
-export async function archiveCircumstances(
+export async function archiveProbationAndAbsence(
   db: Writer,
   before: OfficialRow,
   after: OfficialRow,
   {id, untilDay, now}: {id: string; untilDay: Day; now: string},
 ): Promise<void> {
-  if (circumstanceFields.every((field) => before[field] === after[field])) return
+  if (probationAndAbsenceFields.every((field) => before[field] === after[field])) return
   const officialId = before.id
   const existing = await db
     .selectFrom('officialCircumstancePast')
@@ -25,13 +25,20 @@ export async function archiveCircumstances(
     .where('supersededAt', 'is', null)
     .executeTakeFirst()
   if (existing) return
-  const previous = pickCircumstances(before)
-  const row: CircumstancePastTable = {id, officialId, untilDay, ...previous, recordedAt: now, supersededAt: null}
+  const previous = pickProbationAndAbsence(before)
+  const row: ProbationAndAbsenceHistoryTable = {
+    id,
+    officialId,
+    untilDay,
+    ...previous,
+    recordedAt: now,
+    supersededAt: null,
+  }
   await db.insertInto('officialCircumstancePast').values(row).execute()
 }
 
 /** Marks archived probation and absence values as superseded when the order that archived them is undone. */
-export const supersedeCircumstances = (db: Writer, ids: string[], now: string) =>
+export const supersedeProbationAndAbsence = (db: Writer, ids: string[], now: string) =>
   inBatches(ids, (batch) =>
     db.updateTable('officialCircumstancePast').set({supersededAt: now}).where('id', 'in', batch).execute(),
   )
@@ -39,7 +46,7 @@ export const supersedeCircumstances = (db: Writer, ids: string[], now: string) =
 /**
  * Loads the archived probation and absence values of each official, in date order. Officials without any are left out.
  */
-export async function pastCircumstances(db: Reader, officialIds: string[]) {
+export async function loadProbationAndAbsenceHistory(db: Reader, officialIds: string[]) {
   const found = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('officialCircumstancePast')

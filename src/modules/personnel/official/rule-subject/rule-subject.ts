@@ -2,7 +2,7 @@ import type {Fact, RuleTerm, Subject} from '#core/rules'
 import {addMonths, type Day} from '#thai'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {retirementDay} from '../../retirement/retirement.ts'
-import type {CircumstancePastTable, OfficialTable} from '../../tables.ts'
+import type {OfficialTable, ProbationAndAbsenceHistoryTable} from '../../tables.ts'
 import {personnelTypes} from '../official.ts'
 
 /**
@@ -134,7 +134,7 @@ export const officialSubjectDefinition: Subject = {
  * The probation and absence fields of an official. They have no dated rows, so their past values come from the archive
  * written at each change.
  */
-export const circumstanceFields = [
+export const probationAndAbsenceFields = [
   'onProbationSince',
   'probationEvaluations',
   'probationExtended',
@@ -144,19 +144,19 @@ export const circumstanceFields = [
   'disciplinaryCaseOpenedOn',
 ] as const satisfies readonly (keyof OfficialTable)[]
 
-export type Circumstances = Pick<OfficialTable, (typeof circumstanceFields)[number]>
-export type PastCircumstances = Circumstances & Pick<CircumstancePastTable, 'untilDay'>
+export type ProbationAndAbsence = Pick<OfficialTable, (typeof probationAndAbsenceFields)[number]>
+export type PastProbationAndAbsence = ProbationAndAbsence & Pick<ProbationAndAbsenceHistoryTable, 'untilDay'>
 
 /**
  * An official's probation and absence values on a past date. The evaluation count and the extension flag are null if
  * unknown for that date.
  */
-export type CircumstancesOnDate = Omit<Circumstances, 'probationEvaluations' | 'probationExtended'> & {
+export type ProbationAndAbsenceOnDate = Omit<ProbationAndAbsence, 'probationEvaluations' | 'probationExtended'> & {
   probationEvaluations: number | null
   probationExtended: number | null
 }
 
-export const pickCircumstances = (row: Circumstances): Circumstances => ({
+export const pickProbationAndAbsence = (row: ProbationAndAbsence): ProbationAndAbsence => ({
   onProbationSince: row.onProbationSince,
   probationEvaluations: row.probationEvaluations,
   probationExtended: row.probationExtended,
@@ -170,12 +170,12 @@ export const pickCircumstances = (row: Circumstances): Circumstances => ({
  * Reconstructs the probation and absence values on a date from the archive `past`, which must be in date order. A
  * period recorded late counts from its actual start date, with any details added since.
  */
-export function reconstructCircumstances(
-  past: readonly PastCircumstances[],
-  today: Circumstances,
+export function reconstructProbationAndAbsence(
+  past: readonly PastProbationAndAbsence[],
+  today: ProbationAndAbsence,
   day: Day,
-): CircumstancesOnDate {
-  const states: Circumstances[] = [...past.filter(({untilDay}) => untilDay > day), today]
+): ProbationAndAbsenceOnDate {
+  const states: ProbationAndAbsence[] = [...past.filter(({untilDay}) => untilDay > day), today]
   const absence = findRunningPeriod(states, 'absentSince', day)
   const probation = findRunningPeriod(states, 'onProbationSince', day)
   const asRecorded = probation?.first === states[0]
@@ -201,7 +201,11 @@ const inferPastCount = (later: number, asRecorded: boolean): number | null => (a
  * Finds the first and last recorded states of the absence or probation that was running on a date. The last state is
  * the most accurate.
  */
-function findRunningPeriod(states: readonly Circumstances[], since: 'absentSince' | 'onProbationSince', day: Day) {
+function findRunningPeriod(
+  states: readonly ProbationAndAbsence[],
+  since: 'absentSince' | 'onProbationSince',
+  day: Day,
+) {
   const begun = states.findIndex((state) => state[since] !== null && state[since] <= day)
   if (begun < 0) return null
   const end = states.findIndex((state, at) => at > begun && state[since] === null)

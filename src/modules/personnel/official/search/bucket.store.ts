@@ -1,5 +1,5 @@
 import type {Writer} from '#core'
-import {officialIndex} from '#services/accounts'
+import {officialSearchIndex} from '#services/accounts'
 import type {OfficialTable} from '../../tables.ts'
 
 type IndexedColumns = Pick<OfficialTable, 'shelf' | 'searchText'>
@@ -8,7 +8,7 @@ type IndexedColumns = Pick<OfficialTable, 'shelf' | 'searchText'>
  * The search index of officials. `bucketsFor` finds the buckets that may contain a match for a search term, and
  * `writeBuckets` must run at the end of a transaction.
  */
-const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = officialIndex
+const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = officialSearchIndex
 
 export {bucketsFor, bucketsForAll, writeBuckets}
 

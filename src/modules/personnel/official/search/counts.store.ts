@@ -3,7 +3,7 @@
 
 import {cached, type Reader} from '#core'
 import {createObjectCache} from '#lib'
-import {inService, isDepartedStatus, resolveOfficialStatus, servesElsewhere} from '../official-status.ts'
+import {inServiceFilter, isDepartedStatus, resolveOfficialStatus, servingElsewhereStatus} from '../official-status.ts'
 import type {OfficialFilterColumn} from './list.store.ts'
 
 export type OfficialCountCell = {[kind in OfficialFilterColumn]: string | null} & {unitId: string; officials: number}
@@ -27,7 +27,7 @@ export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCou
     Number(movers) === 1
       ? [
           {...cell, officials: -cell.officials},
-          {...cell, status: servesElsewhere},
+          {...cell, status: servingElsewhereStatus},
         ]
       : [cell],
   )
@@ -69,14 +69,15 @@ export const sumOfficialCounts = (
   cachedSum(counts, key, () => {
     let sum = 0
     for (const unit of units ?? counts.byUnit.keys())
-      for (const cell of counts.byUnit.get(unit) ?? []) if (countCellMatches(cell, only)) sum += cell.officials
+      for (const cell of counts.byUnit.get(unit) ?? [])
+        if (matchesOfficialCountFilter(cell, only)) sum += cell.officials
     return sum
   })
 
-export const countCellMatches = (
+export const matchesOfficialCountFilter = (
   cell: OfficialCountCell,
   only: Partial<Record<OfficialFilterColumn, string>>,
 ): boolean =>
   (Object.keys(only) as OfficialFilterColumn[]).every((kind) =>
-    kind === 'status' && only.status === inService ? !isDepartedStatus(cell.status) : cell[kind] === only[kind],
+    kind === 'status' && only.status === inServiceFilter ? !isDepartedStatus(cell.status) : cell[kind] === only[kind],
   )

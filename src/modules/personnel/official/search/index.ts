@@ -2,7 +2,12 @@
 
 export {bucketsFor, bucketsForAll, queueOfficialIndexUpdates, writeBuckets} from './bucket.store.ts'
 export {batchSearchBuckets, calculateOfficialBucket} from './bucket.ts'
-export {countCellMatches, findOfficialCountCell, loadOfficialCounts, sumOfficialCounts} from './counts.store.ts'
+export {
+  findOfficialCountCell,
+  loadOfficialCounts,
+  matchesOfficialCountFilter,
+  sumOfficialCounts,
+} from './counts.store.ts'
 export {
   buildPastOfficialsView,
   currentOfficialsView,

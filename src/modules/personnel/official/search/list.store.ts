@@ -13,7 +13,7 @@ import {
 } from '#core'
 import {englishTitles} from '#thai'
 import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
-import {inService, leftService, servesElsewhere} from '../official-status.ts'
+import {inServiceFilter, leftService, servingElsewhereStatus} from '../official-status.ts'
 import {batchSearchBuckets} from './bucket.ts'
 
 export type OfficialListCursor = {sortKey: string; id: string}
@@ -81,7 +81,7 @@ const emptyFragment = {text: '', values: []}
 
 /** The SQL equivalent of `resolveOfficialStatus`. */
 const statusSql = (table: string, isElsewhere: string) =>
-  `(case when ${table}.status = '${leftService}' and ${isElsewhere} = 1 then '${servesElsewhere}' else ${table}.status end)`
+  `(case when ${table}.status = '${leftService}' and ${isElsewhere} = 1 then '${servingElsewhereStatus}' else ${table}.status end)`
 
 /** The space that `fullName` writes after an English title. */
 const spaceAfterTitle = `case when official.title in ('${englishTitles.join("', '")}') then ' ' else '' end`
@@ -136,7 +136,7 @@ function runListQuery<R extends OfficialListCursor>(
   view: View<R>,
 ): Promise<R[]> {
   const {wide, units, own, text, shelves: buckets, from, back, limit} = question
-  const isInService = question.only.status === inService
+  const isInService = question.only.status === inServiceFilter
   const only = filterColumns.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
   const walks = planIndexScans(question)
   // MariaDB materialises a whole union, and search buckets are unordered. In those cases, select only the keys first,
@@ -209,12 +209,12 @@ export const matchesCurrentOfficialText = (text: string) =>
 
 const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[], view: Conditions): string[] => {
   const {text, nowOnly, from, back} = question
-  const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftService}', '${servesElsewhere}')`
+  const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftService}', '${servingElsewhereStatus}')`
   const beyond = back ? '<' : '>'
   return [
     ...(view.where.text === '' ? [] : [view.where.text]),
     ...only.map((kind) => `${view.kinds[kind]} = ?`),
-    ...(question.only.status === inService ? [isNotGone] : []),
+    ...(question.only.status === inServiceFilter ? [isNotGone] : []),
     ...(text === '' ? [] : [`instr(official.search_text, ?) ${nowOnly ? beforeFormer : '> 0'}`]),
     ...(from ? [`official.sort_key ${beyond}= ? and (official.sort_key ${beyond} ? or official.id ${beyond} ?)`] : []),
   ]

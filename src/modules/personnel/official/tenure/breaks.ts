@@ -12,7 +12,7 @@ type Status = StoredStatus & {validFrom: Day | null}
 
 /**
  * Lists the breaks in service after the first appointment, earliest first. `statuses` must be valid rows, earliest
- * first. Pass `servesElsewhere` as `away` to list the periods at other offices instead, which are not breaks.
+ * first. Pass `servingElsewhereStatus` as `away` to list the periods at other offices instead, which are not breaks.
  */
 export function listServiceBreaks(enteredOn: Day, statuses: readonly Status[], away = leftService): ServiceBreak[] {
   const breaks: ServiceBreak[] = []

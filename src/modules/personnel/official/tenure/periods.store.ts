@@ -1,7 +1,7 @@
 // Where officials worked between two days, and whether they were at work. Used to count working time by unit.
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
-import {atWork, leftService} from '../official-status.ts'
+import {atWorkStatus, leftService} from '../official-status.ts'
 
 /**
  * A period, inclusive of both dates, in which an official's unit, position and status did not change. `works` is false
@@ -20,7 +20,7 @@ type StaffFilter = {personnelType: string | null; unitIds: readonly string[]; di
 
 /** The holders of posts of these types direct their unit. */
 const directingTypes = ['บริหาร', 'อำนวยการ']
-const workingStatuses = [atWork, 'ช่วยราชการ']
+const workingStatuses = [atWorkStatus, 'ช่วยราชการ']
 
 /**
  * Loads the service periods of all officials of a staff category who work in these units or have moved out of the
@@ -64,7 +64,7 @@ function splitIntoPeriods(
   return days.flatMap((day, at): ServicePeriod[] => {
     // The earliest posting also applies to any time before its start date.
     const posting = holding(postings, day) ?? postings[0]
-    const status = holding(statuses, day)?.status ?? atWork
+    const status = holding(statuses, day)?.status ?? atWorkStatus
     if (!posting || status === leftService) return []
     const {unitId, positionType, positionLevel} = posting
     const next = days[at + 1]

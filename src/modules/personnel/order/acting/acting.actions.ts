@@ -1,7 +1,7 @@
 // Validates acting and delegation orders, and creates their mandates when they are issued.
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
-import {createMandateByOrder, endMandatesByOrder, mandatesBetween} from '#services/mandates'
+import {createMandateByOrder, endMandatesByOrder, listMandatesInPeriod} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {alertOverseers} from '../../official/overseer.actions.ts'
 import {listOrderLines, officialsByIds} from '../order.store.ts'
@@ -13,7 +13,7 @@ import {calculateMandateEndDate, parseGrantedAuthority, toMandateKind, validateM
  * Checks the entries of an acting or delegation order for overlapping mandates, and returns the problems by entry id.
  * Runs two queries, however many entries there are.
  */
-export async function validateActingLines(
+export async function validateActingOrderLines(
   db: Reader,
   order: OrderTable,
   lines: readonly OrderLineTable[],
@@ -24,7 +24,7 @@ export async function validateActingLines(
   if (acting.length === 0) return found
   const accounts = await accountsOf(db, acting)
   const unitIds = acting.flatMap(({toUnitId}) => toUnitId ?? [])
-  const others = (await mandatesBetween(db, unitIds, order.effectiveOn, '9999-12-31')).filter(
+  const others = (await listMandatesInPeriod(db, unitIds, order.effectiveOn, '9999-12-31')).filter(
     // Ignore this order's own mandates, which may already exist, and those of the order it corrects, which last until
     // it takes effect.
     ({orderId}) => orderId === null || (orderId !== order.id && orderId !== order.correctsOrderId),
@@ -73,7 +73,7 @@ async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise
  */
 export async function createOrderMandates(tx: Tx, order: OrderTable): Promise<void> {
   if (undoesAnotherOrder(order.kind)) await endMandatesByOrder(tx, order.correctsOrderId ?? '', order.effectiveOn)
-  await createLineMandates(tx, order, await listOrderLines(tx.db, order.id))
+  await createMandatesForOrderLines(tx, order, await listOrderLines(tx.db, order.id))
 }
 
 /** Builds the order number and date that a mandate stores as its legal basis. */
@@ -83,7 +83,11 @@ export const buildMandateOrderCitation = (order: OrderTable) => ({
 })
 
 /** Creates the mandates for the given entries of an order. */
-export async function createLineMandates(tx: Tx, order: OrderTable, lines: readonly OrderLineTable[]): Promise<void> {
+export async function createMandatesForOrderLines(
+  tx: Tx,
+  order: OrderTable,
+  lines: readonly OrderLineTable[],
+): Promise<void> {
   const acting = lines.filter(({action}) => toMandateKind(action) !== null)
   if (acting.length === 0) return
   const people = await officialsByIds(
@@ -131,7 +135,7 @@ async function decidersOf(db: Reader, decisionId: string | null): Promise<(strin
 }
 
 /** Whether a request was approved under delegated authority, which cannot be delegated further. */
-export async function decidedByDelegate(db: Reader, decisionId: string): Promise<boolean> {
+export async function isApprovedByDelegate(db: Reader, decisionId: string): Promise<boolean> {
   const step = await db
     .selectFrom('decisionStep')
     .select('id')

@@ -5,7 +5,7 @@ import {type Message, readJson} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {Input} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
-import type {actingFields} from '../line/line.fields.ts'
+import type {buildActingOrderLineFields} from '../line/line.fields.ts'
 import {blankOrderLine, type NewOrderLine} from '../line/line.ts'
 import type {OrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
@@ -32,7 +32,7 @@ export type GrantedAuthority = {
   agencies: string[]
 }
 
-export type ActingLine = Input<ReturnType<typeof actingFields>>
+export type ActingLine = Input<ReturnType<typeof buildActingOrderLineFields>>
 
 /** Converts the input of the acting form to an ordinary order entry, with the granted authority in `details`. */
 export const buildActingOrderLine = ({

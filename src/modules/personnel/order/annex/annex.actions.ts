@@ -6,8 +6,8 @@ import {
   buildVocabulary,
   type Column,
   formatRowPositions,
+  type ImportTableDefinition,
   type ParsedTable,
-  type TableForm,
   type Vocabulary,
 } from '#lib/tables'
 import {addRowNote, hashQuestionKey, type ImportHandler, type ImportParameters} from '#services/imports'
@@ -23,7 +23,7 @@ import {
   splitTitleIfLevelMatches,
 } from '../../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../../workbook/unit-lookup.ts'
-import {toImportUnits, unitVocabularies} from '../../workbook/unit-vocabulary.ts'
+import {buildUnitVocabularies, toImportUnits} from '../../workbook/unit-vocabulary.ts'
 import {validateOrderLines} from '../effect/effect.ts'
 import {
   buildOrderLineRows,
@@ -33,7 +33,7 @@ import {
   validateOrderLineInputs,
 } from '../line/line.actions.ts'
 import type {OrderLineInput} from '../line/line.ts'
-import {type LineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
+import {listOrderLineWarnings, type OrderLineWarning} from '../line/line.warnings.ts'
 import {lockDraftOrder} from '../order.actions.ts'
 import {insertOrderLines, listOrderLines, officialsByIds, orders, resolveOrderAction} from '../order.store.ts'
 import {undoesAnotherOrder} from '../order.ts'
@@ -41,10 +41,10 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
   type AnnexField,
   type AnnexRow,
-  annexColumns,
   annexesPath,
   annexHeadings,
   formatAnnexRowName,
+  getAnnexColumnsForAction,
   orderMessageToAnnexProblem,
   type ParsedAnnexField,
   readAnnexRow,
@@ -106,11 +106,11 @@ const consentLabels = buildVocabulary('consent', [
   {value: 'no', label: 'ไม่มี', also: ['ไม่ยินยอม']},
 ])
 
-export function annexForm(
+export function buildOrderAnnexImportFormat(
   {headings, required}: ListImportColumns<AnnexField>,
   units: readonly ImportUnit[],
-): TableForm<ParsedAnnexField> {
-  const {unit} = unitVocabularies(units)
+): ImportTableDefinition<ParsedAnnexField> {
+  const {unit} = buildUnitVocabularies(units)
   const specs: Record<AnnexField, ColumnSpec> = {
     nationalId: {kind: 'nationalId', key: true, also: alternativePersonnelHeadings.nationalId},
     name: {
@@ -182,7 +182,7 @@ export type CheckedAnnex = {
   present: AcceptedAnnexRow[]
   refused: {row: number; name: string; problems: RowProblem[]}[]
 }
-export type AcceptedAnnexRow = {row: number; name: string; line: OrderLineTable; warning: LineWarning | undefined}
+export type AcceptedAnnexRow = {row: number; name: string; line: OrderLineTable; warning: OrderLineWarning | undefined}
 
 /**
  * Validates each row of an annex, with the checks for a manually added entry and those for an order before submission.
@@ -271,21 +271,21 @@ const hasSameContent = (line: OrderLineTable, other: OrderLineTable | undefined)
  */
 export async function requireAnnexColumns(db: Reader, order: OrderTable) {
   const action = await resolveOrderAction(db, order)
-  const columns = action && annexColumns(action)
+  const columns = action && getAnnexColumnsForAction(action)
   if (!columns) throw conflict('annex.problem.oneByOne')
   return columns
 }
 
 export async function loadAnnexTableForm(db: Reader, order: OrderTable) {
   const units = toImportUnits(await allUnits(db), () => true)
-  return annexForm(await requireAnnexColumns(db, order), units)
+  return buildOrderAnnexImportFormat(await requireAnnexColumns(db, order), units)
 }
 
 /**
  * Builds the upload handler for an annex workbook, which is stored with its draft order.
  * @throws Refusal `not-found` or `forbidden`; `conflict` if the order is no longer a draft
  */
-export async function annexIntake(
+export async function createOrderAnnexImportHandler(
   {db}: Deps,
   {actor, ability}: Caller,
   {orderId = ''}: ImportParameters,

@@ -2,7 +2,7 @@
 // the draft, and invalid rows are returned with the reasons.
 import {type Deps, recordReadAccess, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {decodeRowPosition} from '#lib/tables'
 import {type FileView, listFileViews} from '#services/files'
 import {
@@ -39,7 +39,7 @@ import {formatOrderLineWarning} from '../line/line.warnings.ts'
 import {orders} from '../order.store.ts'
 import {orderPath, ordersPath} from '../order.ts'
 import {orderCrumbs, orderForms, requireDraftOrder, requireEditableOrder} from '../order-forms.ts'
-import {renewalText} from '../renewal/renewal.ts'
+import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import {
   type AcceptedAnnexRow,
@@ -168,7 +168,7 @@ const describeLine = ({line}: AcceptedAnnexRow, directory: UnitDirectory, t: Tra
     line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
     directory.get(line.toUnitId ?? '')?.label,
     line.otherOffice,
-    renewalText(line, t),
+    formatRenewalContractNumber(line, t),
     line.toSalary === null ? null : t('order.changeOf.salary', {salary: line.toSalary}),
     line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
   ]
@@ -179,7 +179,7 @@ const describeLine = ({line}: AcceptedAnnexRow, directory: UnitDirectory, t: Tra
  * The first fictitious official of the example workbook. The national ID has a valid check digit but begins with 9,
  * which is never issued.
  */
-const firstExampleRow: Record<AnnexField, WrittenCell> = {
+const firstExampleRow: Record<AnnexField, ExportCellValue> = {
   otherOffice: 'สำนักงานจังหวัดนครพนม',
   nationalId: '9-0000-00000-01-2',
   name: 'นางสาวตัวอย่าง หนึ่งเดียว',

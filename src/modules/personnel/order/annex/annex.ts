@@ -3,10 +3,10 @@
 import type {Message, Problem} from '#lib'
 import {cleanCell, type TableRow} from '#lib/tables'
 import {rowSchema} from '#web'
-import {zodProblems} from '#web/fields'
-import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
+import {zodErrorToFieldErrors} from '#web/fields'
+import {inferPositionTypeFromLevel, type PositionType, readPositionLevel} from '../../position/position-level.ts'
 import {type ListImportColumns, mergeRowProblems, type RowProblem} from '../../workbook/list-import.ts'
-import {orderLineFields, renewalFields, validateLineTypeAndLevel} from '../line/line.fields.ts'
+import {contractRenewalLineFields, orderLineFields, validateLineTypeAndLevel} from '../line/line.fields.ts'
 import type {OrderLineInput} from '../line/line.ts'
 import {type OrderAction, orderPath} from '../order.ts'
 import {buildRenewalOrderLine} from '../renewal/renewal.ts'
@@ -64,7 +64,7 @@ const columnsByAction: Partial<Record<OrderAction, {says: AnnexField[]; needs: A
 }
 
 /** The columns of an annex; null when this kind of order takes no list. */
-export function annexColumns(action: OrderAction): ListImportColumns<AnnexField> | null {
+export function getAnnexColumnsForAction(action: OrderAction): ListImportColumns<AnnexField> | null {
   const fields = columnsByAction[action]
   if (!fields) return null
   const headings = (['nationalId', 'name', ...fields.says] as const).map((field) => [field, annexHeadings[field]])
@@ -80,7 +80,7 @@ export const formatAnnexRowName = ({values: {name, surname}}: AnnexRow): string 
   [name, surname].filter(Boolean).join(' ')
 
 const newLine = rowSchema(orderLineFields, validateLineTypeAndLevel)
-const renewalLine = rowSchema(renewalFields).transform(buildRenewalOrderLine)
+const renewalLine = rowSchema(contractRenewalLineFields).transform(buildRenewalOrderLine)
 
 /** Reads a row as a line of the order, or returns everything that is wrong with it. */
 export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: AnnexOfficialFinder) {
@@ -95,12 +95,12 @@ export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: An
     const read = readPositionLevel(values.toPositionLevel, (values.toPositionType || null) as PositionType | null)
     if (read.ok) input.toPositionLevel = read.level
     else found.push({column: annexHeadings.toPositionLevel, problem: read.problem, todo: read.hint})
-    if (read.ok && !typeOfLevel(read.level)) input.toPositionType ||= read.type ?? ''
+    if (read.ok && !inferPositionTypeFromLevel(read.level)) input.toPositionType ||= read.type ?? ''
   }
   const read = action === 'renew' ? renewalLine.safeParse(input) : newLine.safeParse(input)
   const problems = mergeRowProblems(row, [
     ...found,
-    ...(read.success ? [] : zodProblems(read.error).map(toAnnexCellProblem)),
+    ...(read.success ? [] : zodErrorToFieldErrors(read.error).map(toAnnexCellProblem)),
   ])
   return problems.length === 0 && read.success ? {given: read.data as OrderLineInput} : {problems}
 }

@@ -2,7 +2,7 @@
 // heading or one of its lines can be corrected.
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Message, notFound} from '#lib'
-import {isOwnMatter} from '#services/from-paper'
+import {hasInterestInDocument} from '#services/from-paper'
 import {scheduleJob} from '#services/jobs'
 import {endOrderMandatesForOfficials, updateMandateCitations} from '#services/mandates'
 import {addDays, mentionsName} from '#thai'
@@ -11,15 +11,15 @@ import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
-import {datedTables} from '../../official/official-file.store.ts'
+import {officialHistoryTables} from '../../official/official-file.store.ts'
 import {leftService} from '../../official/official-status.ts'
 import {listOfficialIdsAndNames} from '../../official/signers.ts'
-import {buildMandateOrderCitation, createLineMandates} from '../acting/acting.actions.ts'
+import {buildMandateOrderCitation, createMandatesForOrderLines} from '../acting/acting.actions.ts'
 import {toOrderHeadingColumns, updateRecordedOrderNumber} from '../draft/draft.actions.ts'
 import type {OrderHeading} from '../draft/draft.fields.ts'
 import {applyOrderLines} from '../effect/effect.actions.ts'
 import {validateOrderBeforeIssue, validateOrderLines} from '../effect/effect.ts'
-import {findLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
+import {findOrderLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
 import {
   assertNoLineProblems,
   buildOrderLineRows,
@@ -34,7 +34,7 @@ import {
   applyOrdersJob,
   formatOrderNumber,
   grantsMandate,
-  type LineProblem,
+  type OrderLineProblems,
   secondmentReturnDate,
   undoesAnotherOrder,
 } from '../order.ts'
@@ -61,12 +61,12 @@ const listOfficialIds = (lines: Lines): string[] => [...new Set(lines.map(({offi
  * Undoes the effects of the mistyped entries and applies the corrected entries.
  * @returns any blocking problems, in which case the caller must throw so that the transaction rolls back
  */
-async function reapplyLines(tx: Tx, input: LineCorrection): Promise<LineProblem[]> {
+async function reapplyLines(tx: Tx, input: LineCorrection): Promise<OrderLineProblems[]> {
   const {order, wasApplied, wrong, right, reason} = input
   const ids = listOfficialIds([...wrong, ...right])
   const before = await lockOfficials(tx.db, ids)
   if (wasApplied) {
-    const resting = await findLinesWithLaterChanges(tx.db, wrong)
+    const resting = await findOrderLinesWithLaterChanges(tx.db, wrong)
     if (resting.length > 0) return resting
     await revertOrderLines(tx, wrong, reason)
     await releaseOrderLineRowIds(tx.db, wrong)
@@ -81,7 +81,7 @@ async function reapplyLines(tx: Tx, input: LineCorrection): Promise<LineProblem[
   return []
 }
 
-async function validateCorrectedLines(tx: Tx, order: OrderTable, right: Lines): Promise<LineProblem[]> {
+async function validateCorrectedLines(tx: Tx, order: OrderTable, right: Lines): Promise<OrderLineProblems[]> {
   const found =
     order.state === 'applied'
       ? await validateAsOfEffectiveDate(tx, order, right)
@@ -102,9 +102,9 @@ async function validateCorrectedLines(tx: Tx, order: OrderTable, right: Lines): 
  * Validates entries as of the order's effective date, so that an official's later departure does not block the
  * correction.
  */
-async function validateAsOfEffectiveDate({db}: Tx, order: OrderTable, lines: Lines): Promise<LineProblem[]> {
+async function validateAsOfEffectiveDate({db}: Tx, order: OrderTable, lines: Lines): Promise<OrderLineProblems[]> {
   const on = order.effectiveOn
-  const served = await loadDatedRowsInForce(db, datedTables.status, listOfficialIds(lines), addDays(on, -1))
+  const served = await loadDatedRowsInForce(db, officialHistoryTables.status, listOfficialIds(lines), addDays(on, -1))
   const asThen = (id: string, problem: Message): Message[] =>
     ['order.problem.leftService', 'order.problem.movedOut'].includes(problem.key) &&
     served.get(id)?.status !== leftService
@@ -124,7 +124,7 @@ async function replaceMandates(tx: Tx, {order, wrong, right}: LineCorrection): P
   if (![...wrong, ...right].some(({action}) => grantsMandate(action))) return
   if (await isOrderBeingUndone(tx.db, order.id)) throw conflict('order.problem.beingUndone')
   await endOrderMandatesForOfficials(tx, order.id, listOfficialIds(wrong))
-  await createLineMandates(tx, order, right)
+  await createMandatesForOrderLines(tx, order, right)
 }
 
 /**
@@ -302,7 +302,7 @@ const maxNamed = 20
 async function applyCorrectionToFiles(tx: Tx, input: LineCorrection, fieldOf: (key: string) => string): Promise<void> {
   const {order, wrong, right} = input
   const ids = [...wrong, ...right].map(({officialId}) => officialId)
-  if (isOwnMatter(tx.actor, {listed: await listOfficialIdsAndNames(tx.db, ids)}))
+  if (hasInterestInDocument(tx.actor, {listed: await listOfficialIdsAndNames(tx.db, ids)}))
     throw invalidField(fieldOf(''), 'order.problem.oneself')
   const found = (await reapplyLines(tx, input)).flatMap(({place, problems}) =>
     problems.map(({key, values}) => ({

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {conflict} from '#lib'
 import type {Ctx, Routes} from '#web'
 import {
-  omitPaperFieldsIfOwnOrder,
+  omitPaperFieldsIfDraftedInMukda,
   orderHeadingEditFields,
   toOrderHeading,
   toOrderHeadingFormValues,
@@ -34,7 +34,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     path: correctionRoutePath,
     requireOpen,
     fields: {...orderHeadingEditFields, reason: orderCorrectionReason},
-    adapt: (order) => ({...omitPaperFieldsIfOwnOrder(order), correctsOrderId: null}),
+    adapt: (order) => ({...omitPaperFieldsIfDraftedInMukda(order), correctsOrderId: null}),
     widgets: ({unitId}, _, ctx) => loadOrderSignerSuggestions(deps, unitId, ctx),
     values: toOrderHeadingFormValues,
     version: ({version}) => version,

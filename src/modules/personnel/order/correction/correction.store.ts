@@ -1,6 +1,6 @@
 import {inBatches, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
-import {datedTables} from '../../official/official-file.store.ts'
+import {officialHistoryTables} from '../../official/official-file.store.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /**
@@ -11,7 +11,11 @@ export async function releaseOrderLineRowIds(db: Writer, lines: readonly OrderLi
   await inBatches(
     lines.flatMap(({id, backId}) => [id, backId]),
     async (batch) => {
-      for (const table of [...Object.values(datedTables), 'officialCircumstancePast', 'officialEntry'] as const)
+      for (const table of [
+        ...Object.values(officialHistoryTables),
+        'officialCircumstancePast',
+        'officialEntry',
+      ] as const)
         for (const {id} of await db.selectFrom(table).select('id').where('id', 'in', batch).execute())
           await db.updateTable(table).set({id: newId()}).where('id', '=', id).execute()
     },

@@ -3,7 +3,7 @@ import {conflict, Refusal} from '#lib'
 import {
   formatDocumentNumber,
   issueRegisterNumber,
-  orderRegister,
+  orderRegisterCode,
   parseDocumentNumber,
   registerYear,
 } from '#services/registers'
@@ -14,11 +14,11 @@ import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {unitLetterheads} from '../../unit/unit-directory.ts'
+import {loadUnitLetterheads} from '../../unit/unit-directory.ts'
 import {applyOrderLines, buildOrderAppliedEvent} from '../effect/effect.actions.ts'
-import {findLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
+import {findOrderLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
 import {listOrderLines, orderLines, orders} from '../order.store.ts'
-import {formatOrderNumber, listDatedKindsWritten} from '../order.ts'
+import {formatOrderNumber, listHistoriesChangedByOrderLine} from '../order.ts'
 import {prepareDisciplinaryOrder, restorePenaltyEntry} from './discipline.store.ts'
 import type {DisciplinaryOrderInput} from './discipline.ts'
 
@@ -58,8 +58,8 @@ export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'
   const typed = input.paperNumber && parseDocumentNumber(input.paperNumber)
   const taken = typed
     ? {number: typed.number, year: typed.year ?? registerYear(orderedOn)}
-    : await issueRegisterNumber(tx, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
-  const issuer = (await unitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''
+    : await issueRegisterNumber(tx, deps, {provinceId, code: orderRegisterCode}, {manner: 'next'}, holder)
+  const issuer = (await loadUnitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''
   const head = {kind: input.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}
   const signed = {signedByName: signer.replace(/^\(|\)$/g, ''), signedByPost: post.join(' ').slice(0, 200)}
@@ -68,7 +68,7 @@ export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'
   const order = await orders.locked(tx, id, null)
   orders.tell(tx, order, 'issued', payload)
   await orderLines.add(tx, {...line, appliedAt: tx.now}, 'line-added', {unitId: provinceId}, line.id)
-  if (listDatedKindsWritten(line).length > 0)
+  if (listHistoriesChangedByOrderLine(line).length > 0)
     for (const {row, next} of await applyOrderLines(tx, order, [line], people))
       tx.record(buildOrderAppliedEvent(order, row, next))
   const written = formatDocumentNumber(taken)
@@ -104,14 +104,14 @@ export async function revertDisciplinaryOrder(tx: Tx, id: string): Promise<void>
   const order = await orders.locked(tx, id, null)
   const lines = await listOrderLines(tx.db, id)
   if (order.state !== 'applied') throw conflict('order.problem.restsOn')
-  const [problem] = (await findLinesWithLaterChanges(tx.db, lines)).flatMap(({problems}) => problems)
+  const [problem] = (await findOrderLinesWithLaterChanges(tx.db, lines)).flatMap(({problems}) => problems)
   if (problem) throw new Refusal('conflict', problem)
   const reason = 'ถอนหรือเพิกถอนคำสั่ง'
   for (const {row, next} of await revertOrderLines(tx, lines, reason)) {
     const {before, after} = diffOfficialFields(row, next)
     // Log the reversal only if the order changed dated rows, because the file's history has more readers than the
     // penalty entry.
-    if (lines.some((line) => listDatedKindsWritten(line).length > 0))
+    if (lines.some((line) => listHistoriesChangedByOrderLine(line).length > 0))
       tx.record({...buildOfficialEvent('order-undone', next), before, after: {...after, orderId: id}})
     await cancel(tx, id, row, reason)
     if (order.correctsOrderId)

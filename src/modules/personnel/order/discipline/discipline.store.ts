@@ -1,15 +1,19 @@
 // Works out what an order of discipline does to a file, and what prevents it.
 import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
-import {numberKey} from '#thai'
+import {toIdentifierComparisonKey} from '#thai'
 import {loadValidEntriesByOfficial} from '../../entry/entry.store.ts'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {leftService, resolveOfficialStatus, suspended} from '../../official/official-status.ts'
-import {fillLinesFromPositions, linkLinesToPositions, validateLinePositions} from '../line/line.posts.store.ts'
+import {leftService, resolveOfficialStatus, suspendedStatus} from '../../official/official-status.ts'
+import {
+  fillOrderLinesFromPositions,
+  linkOrderLinesToPositions,
+  validateOrderLinePositions,
+} from '../line/line.posts.store.ts'
 import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
 import {loadLatestStartDates, officialsByIds, orderLineById} from '../order.store.ts'
-import {type DisciplineAction, listDatedKindsWritten, statusAfterOrderAction} from '../order.ts'
+import {type DisciplineAction, listHistoriesChangedByOrderLine, statusAfterOrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 import type {DisciplinaryOrderInput, DisciplinePlan} from './discipline.ts'
 
@@ -24,7 +28,7 @@ async function loadServiceState(
   const isOwn = earlier.includes(line?.orderId ?? '')
   const hasLeft = (isOut && !isOwn) || (row.retiresOn !== null && row.retiresOn <= orderedOn)
   const isThisSuspension = fromPaper && becomes === 'suspended' && !line
-  return {isOut, hasLeft, isAway: isOut || (row.status === suspended && !isThisSuspension)}
+  return {isOut, hasLeft, isAway: isOut || (row.status === suspendedStatus && !isThisSuspension)}
 }
 
 type ServiceState = Awaited<ReturnType<typeof loadServiceState>>
@@ -38,7 +42,8 @@ function chooseAction(
   if (becomes === 'suspended') return 'suspend'
   if (becomes === 'removed') return 'remove-pending'
   if (becomes === 'back' && isAway && !hasLeft)
-    return positionNumber && numberKey(positionNumber) !== numberKey(row.positionNumber ?? '')
+    return positionNumber &&
+      toIdentifierComparisonKey(positionNumber) !== toIdentifierComparisonKey(row.positionNumber ?? '')
       ? 'reinstate'
       : 'bring-back'
   // An official who reached retirement age during a suspension leaves the service instead of remaining suspended.
@@ -70,7 +75,7 @@ export async function prepareDisciplinaryOrder(db: Reader, input: DisciplinaryOr
     heldBefore: null,
     appliedAt: null,
   }
-  const [line = bare] = await fillLinesFromPositions(db, await linkLinesToPositions(db, [bare], people))
+  const [line = bare] = await fillOrderLinesFromPositions(db, await linkOrderLinesToPositions(db, [bare], people))
   // If the order changes only pay, it cannot take effect before the start date of the salary that it adjusts.
   const since =
     line.toSalary !== null && !statusAfterOrderAction[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
@@ -87,8 +92,10 @@ export async function prepareDisciplinaryOrder(db: Reader, input: DisciplinaryOr
   return {row, line, plan: {...plan, problems: await validatePlan(db, row, line, plan, serviceState)}}
 }
 
-export const planDiscipline = async (db: Reader, input: DisciplinaryOrderInput): Promise<DisciplinePlan> =>
-  (await prepareDisciplinaryOrder(db, input)).plan
+export const planDisciplinaryOrderEffects = async (
+  db: Reader,
+  input: DisciplinaryOrderInput,
+): Promise<DisciplinePlan> => (await prepareDisciplinaryOrder(db, input)).plan
 
 /**
  * Validates a disciplinary order against the personnel file. Unlike other orders, it may start on the same date as the
@@ -107,7 +114,7 @@ async function validatePlan(
     problems.push({about, message: {key: `order.problem.${key}`, values}})
   if ((action === 'suspend' || action === 'remove-pending') && (now.isAway || now.hasLeft))
     add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftService : resolveOfficialStatus(row)})
-  const kinds = listDatedKindsWritten(line)
+  const kinds = listHistoriesChangedByOrderLine(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
   // A change of pay alone may be backdated, because later salary rounds are then amended.
   const latest =
@@ -115,7 +122,12 @@ async function validatePlan(
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
   if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
   const toPost: OrderLineTable = {...line, action: 'reinstate', toPositionNumber: positionNumber}
-  const found = await validateLinePositions(db, {id: line.orderId, effectiveOn}, [toPost], new Map([[row.id, row]]))
+  const found = await validateOrderLinePositions(
+    db,
+    {id: line.orderId, effectiveOn},
+    [toPost],
+    new Map([[row.id, row]]),
+  )
   if (found.get(line.id)?.length)
     problems.push({about: 'post', message: {key: 'order.problem.postGone', values: {number: positionNumber}}})
   return problems

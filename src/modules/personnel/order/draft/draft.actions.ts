@@ -3,7 +3,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {withdrawReturnedRequest} from '#services/approvals'
-import {freeOutsideNumber, recordOutsideNumber} from '#services/registers'
+import {recordExternalDocumentNumber, releaseExternalDocumentNumber} from '#services/registers'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
 import {toStoredYesNo} from '../line/line.ts'
 import {isOrderAboutActor, lockDraftOrder} from '../order.actions.ts'
@@ -30,7 +30,12 @@ export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, input:
   const from: OrderSource = {origin: 'recorded', issuer, orderedBy: input.orderedBy ?? null}
   const id = await createDraft(tx, provinceId, from, input)
   await assertValidOrderSigner(tx, deps, id)
-  await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
+  await recordExternalDocumentNumber(
+    tx,
+    deps,
+    {provinceId, issuer, year, number},
+    {subject: 'Order', subjectId: id, label, on},
+  )
   return id
 }
 
@@ -131,8 +136,8 @@ export async function updateRecordedOrderNumber(
 ): Promise<void> {
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
-  await freeOutsideNumber(tx, 'Order', order.id)
-  await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, numberHolder(next, tx.today))
+  await releaseExternalDocumentNumber(tx, 'Order', order.id)
+  await recordExternalDocumentNumber(tx, deps, {provinceId, issuer, year, number}, numberHolder(next, tx.today))
 }
 
 /**
@@ -146,7 +151,7 @@ export async function discardOrder(
 ): Promise<void> {
   const order = await lockUnchangedDraft(tx, id, version)
   if (await isOrderAboutActor(tx.db, tx.actor, order)) throw forbidden('order.problem.ownDiscarded')
-  if (order.origin === 'recorded') await freeOutsideNumber(tx, 'Order', id)
+  if (order.origin === 'recorded') await releaseExternalDocumentNumber(tx, 'Order', id)
   await withdrawReturnedRequest(tx, 'Order', id)
   await orders.change(tx, order, {state: 'discarded'}, 'discarded', {reason})
 }

@@ -1,7 +1,7 @@
 // Form fields for an order's heading, and for the details of an order recorded from another office's paper.
 import {documentYearRange, parseDocumentNumber} from '#services/registers'
 import {field, type Input} from '#web'
-import {problemAt, requiredText} from '#web/fields'
+import {buildFieldError, requiredText} from '#web/fields'
 import {omitFormFields} from '../../fields.ts'
 import {orderFactFields, toYesNoFormValue} from '../facts/facts.fields.ts'
 import {orderSignatureFields} from '../order.fields.ts'
@@ -28,7 +28,7 @@ export const orderHeadFields = {
 export const recordedOrderFields = {
   issuer: field.text(200, {label: 'order.issuer', help: 'order.issuerHelp'}),
   orderedBy: orderFactFields.orderedBy,
-  number: field.parsedBy(
+  number: field.withSchema(
     field.text(40, {label: 'order.number', help: 'order.numberHelp', width: 'medium'}),
     requiredText(40).transform(parseDocumentNumber),
   ),
@@ -62,7 +62,7 @@ export const validateCorrectedOrderChoice = ({
   correctsOrderId?: string | null
 }) =>
   kind && undoesAnotherOrder(kind) && correctsOrderId === null
-    ? [problemAt('correctsOrderId', 'form.choiceRequired')]
+    ? [buildFieldError('correctsOrderId', 'form.choiceRequired')]
     : []
 
 /**
@@ -71,12 +71,12 @@ export const validateCorrectedOrderChoice = ({
  */
 export function validateOrderNumberYear({number, numberYear}: Partial<Paper>) {
   if (number?.year && numberYear && number.year !== numberYear)
-    return [problemAt('number', 'order.problem.otherYear', {typed: number.year, year: numberYear})]
-  return numberYear === null && !number?.year ? [problemAt('numberYear', 'form.required')] : []
+    return [buildFieldError('number', 'order.problem.otherYear', {typed: number.year, year: numberYear})]
+  return numberYear === null && !number?.year ? [buildFieldError('numberYear', 'form.required')] : []
 }
 
 /** The columns of the heading, without the form's other fields. */
-export const pickOrderHead = ({
+export const pickOrderHeadingValues = ({
   subject,
   effectiveOn,
   preamble,
@@ -118,11 +118,11 @@ export const toRecordedOrderColumns = ({
  */
 export const orderHeadingEditFields = {...recordedOrderFields, ...orderHeadFields}
 
-export const omitPaperFieldsIfOwnOrder = ({origin}: OrderTable): object =>
+export const omitPaperFieldsIfDraftedInMukda = ({origin}: OrderTable): object =>
   origin === 'own' ? omitFormFields(recordedOrderFields) : {}
 
 export const toOrderHeading = ({origin}: OrderTable, input: Head & Paper) => ({
-  ...pickOrderHead(input),
+  ...pickOrderHeadingValues(input),
   ...(origin === 'recorded' && toRecordedOrderColumns(input)),
 })
 

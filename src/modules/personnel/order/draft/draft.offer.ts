@@ -14,7 +14,7 @@ const t = translator('th')
  * Offers unissued orders as committee agenda items. The text gives only the order's action and number of people; their
  * names go in the list of people concerned.
  */
-export const offeredOrders: AgendaProposalKind = {
+export const orderAgendaProposalKind: AgendaProposalKind = {
   label: 'order.offered',
   may: (ability) => canSome(ability, 'draft', 'Order'),
   async offers({db}, ability, which) {

@@ -4,20 +4,20 @@ import {forbidden} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {leftService} from '../../official/official-status.ts'
-import {unansweredOrderFacts} from '../facts/facts.fields.ts'
+import {emptyOrderComplianceAnswers} from '../facts/facts.fields.ts'
 import {addFirstOfficialToOrder} from '../line/line.actions.ts'
 import {findOfficialForOrder} from '../line/line.store.ts'
 import {parseRequestedOfficialId} from '../line/line.ts'
-import {listCorrectableOrders, orderProvince} from '../order.store.ts'
+import {findProvinceForDraftingOrders, listCorrectableOrders} from '../order.store.ts'
 import {formatOrderNumber, orderKinds, orderPath, ordersPath, undoesAnotherOrder} from '../order.ts'
 import {loadOrderSignerSuggestions, orderCrumbs, orderForms, requireDraftOrder} from '../order-forms.ts'
 import {changeOrderHeading, discardOrder, draftOrder, recordOrder} from './draft.actions.ts'
 import {
-  omitPaperFieldsIfOwnOrder,
+  omitPaperFieldsIfDraftedInMukda,
   orderHeadFields,
   orderHeadingEditFields,
   orderKindField,
-  pickOrderHead,
+  pickOrderHeadingValues,
   recordedOrderFields,
   toOrderHeading,
   toOrderHeadingFormValues,
@@ -50,7 +50,8 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
     messages: 'order',
     keyOf: (name) => `order.${name}`,
     async load({state: {caller}}) {
-      const province = canSome(caller.ability, 'draft', 'Order') && (await orderProvince(deps.db, caller.ability))
+      const province =
+        canSome(caller.ability, 'draft', 'Order') && (await findProvinceForDraftingOrders(deps.db, caller.ability))
       if (!province) throw forbidden()
       return province
     },
@@ -60,7 +61,7 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
     path: `${postTo}/new`,
     postTo,
     widgets,
-    values: async (_: object, ctx: Ctx) => ({...unansweredOrderFacts, ...(await loadInitialValues(ctx, deps))}),
+    values: async (_: object, ctx: Ctx) => ({...emptyOrderComplianceAnswers, ...(await loadInitialValues(ctx, deps))}),
     redirect: (location: string) => location,
     created: true as const,
   })
@@ -79,7 +80,7 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
     run: async (tx, {id}, {kind, official, ...input}) =>
       addFirstOfficialToOrder(
         tx,
-        await recordOrder(tx, deps, id, {kind, ...pickOrderHead(input), ...toRecordedOrderColumns(input)}),
+        await recordOrder(tx, deps, id, {kind, ...pickOrderHeadingValues(input), ...toRecordedOrderColumns(input)}),
         official,
       ),
     flash: 'order.said.recorded',
@@ -91,7 +92,7 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireDraftOrder,
     fields: orderHeadingEditFields,
     adapt: (order) => ({
-      ...omitPaperFieldsIfOwnOrder(order),
+      ...omitPaperFieldsIfDraftedInMukda(order),
       ...(!undoesAnotherOrder(order.kind) && {correctsOrderId: null}),
     }),
     widgets,

@@ -8,23 +8,30 @@ import {endMandatesOfOfficials} from '#services/mandates'
 import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
-import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
+import {type DatedKind, officialHistoryTables} from '../../official/official-file.store.ts'
 import {
   type OfficialRow,
   recalculateOfficialColumns,
   toOfficialColumns,
   toPostingColumns,
 } from '../../official/official-row.ts'
-import {resolveOfficialStatus, servesElsewhere, toStoredOfficialStatus} from '../../official/official-status.ts'
+import {resolveOfficialStatus, servingElsewhereStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
 import {updateOfficialRows} from '../../official/official-write.store.ts'
-import {archiveCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
+import {archiveProbationAndAbsence} from '../../official/rule-subject/rule-subject.past.store.ts'
 import type {OfficialDatedRow} from '../../tables.ts'
-import {linkLinesToPositions} from '../line/line.posts.store.ts'
-import {dueOrders, listOrderLines, orderById, orderLines, orders, setOrderLinesAppliedAt} from '../order.store.ts'
+import {linkOrderLinesToPositions} from '../line/line.posts.store.ts'
+import {
+  listOrderLines,
+  listOrdersDueToApply,
+  orderById,
+  orderLines,
+  orders,
+  setOrderLinesAppliedAt,
+} from '../order.store.ts'
 import {
   isDepartureAction,
-  type LineProblem,
-  listDatedKindsWritten,
+  listHistoriesChangedByOrderLine,
+  type OrderLineProblems,
   secondmentReturnDate,
   undoesAnotherOrder,
 } from '../order.ts'
@@ -33,14 +40,14 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {recordDepartmentTransfers} from '../transfer/transfer.actions.ts'
 import {planDepartmentTransfers} from '../transfer/transfer.store.ts'
 import type {DepartmentTransfer} from '../transfer/transfer.ts'
-import {officialValuesAfterLine, validateOrderLines} from './effect.ts'
+import {getOfficialValuesAfterOrderLine, validateOrderLines} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
 import {findBackdatedPromotions, propagateBackdatedChanges, withPosting} from './late-rows.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
 export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
   let applied = 0
-  for (const {id} of await dueOrders(deps.db, deps.clock.today())) {
+  for (const {id} of await listOrdersDueToApply(deps.db, deps.clock.today())) {
     if (signal.aborted) return null
     try {
       await transact(deps, caller, (tx) => applyOrder(tx, id))
@@ -87,7 +94,7 @@ export async function applyOrderLines(
   named: readonly OrderLineTable[],
   officials: ReadonlyMap<string, OfficialRow>,
 ) {
-  const lines = await linkLinesToPositions(tx.db, named, officials, {final: true})
+  const lines = await linkOrderLinesToPositions(tx.db, named, officials, {final: true})
   const changes = await writeLineEffects(tx, order, lines, officials)
   const leaving = lines.filter(({action}) => isDepartureAction(action)).map(({officialId}) => officialId)
   await endMandatesOfOfficials(tx, leaving, order.effectiveOn)
@@ -97,9 +104,9 @@ export async function applyOrderLines(
 
 /** Thrown when an order cannot be applied on its day. Nothing of it is written. */
 export class OrderBlockedError extends Refusal {
-  readonly lines: LineProblem[]
+  readonly lines: OrderLineProblems[]
 
-  constructor(lines: LineProblem[]) {
+  constructor(lines: OrderLineProblems[]) {
     super('conflict', {key: 'order.problem.heldUp'})
     this.lines = lines
   }
@@ -109,7 +116,7 @@ export class OrderBlockedError extends Refusal {
  * Saves the reasons why a personnel order could not be applied, so that HR can fix them. The order is retried every
  * night.
  */
-async function recordBlockingProblems(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
+async function recordBlockingProblems(tx: Tx, id: string, problems: OrderLineProblems[]): Promise<void> {
   const order = await orders.locked(tx, id, null)
   const text = JSON.stringify(problems)
   if (order.state !== 'in-force' || order.heldUp === text) return
@@ -134,11 +141,11 @@ async function writeLineEffects(
     const then = withPosting(row, promotions.get(line.id)?.eve)
     return {line, row, next: rowAfter(tx, order, line, then, transfers.get(line.id))}
   })
-  for (const kind of Object.keys(datedTables) as DatedKind[]) {
-    const ofKind = onItsDay.filter(({line}) => listDatedKindsWritten(line).includes(kind))
+  for (const kind of Object.keys(officialHistoryTables) as DatedKind[]) {
+    const ofKind = onItsDay.filter(({line}) => listHistoriesChangedByOrderLine(line).includes(kind))
     await insertMany(
       tx.db,
-      datedTables[kind],
+      officialHistoryTables[kind],
       ofKind.map(({line, next}) => ({
         ...datedRow(tx, line.id, line.officialId, order.effectiveOn, 0),
         ...valuesOfKind(kind, next),
@@ -147,7 +154,7 @@ async function writeLineEffects(
     const ending = ofKind.filter(({line}) => secondmentReturnDate(line) !== null)
     await insertMany(
       tx.db,
-      datedTables[kind],
+      officialHistoryTables[kind],
       ending.map(({line, row}) => ({
         ...datedRow(tx, line.backId, line.officialId, secondmentReturnDate(line) ?? '', 1),
         ...valuesOfKind(kind, row),
@@ -162,7 +169,7 @@ async function writeLineEffects(
     'officialStatus',
     newcomers.map(({line}) => ({
       ...datedRow(tx, line.backId, line.officialId, null, 0),
-      ...toStoredOfficialStatus(servesElsewhere),
+      ...toStoredOfficialStatus(servingElsewhereStatus),
     })),
   )
   const changes = await propagateBackdatedChanges(tx, onItsDay, promotions, order.effectiveOn)
@@ -170,7 +177,7 @@ async function writeLineEffects(
   for (const {line, row, next} of changes)
     if (line.action === 'probation-passed') {
       await orderLines.update(tx, line, {heldBefore: JSON.stringify({onProbationSince: row.onProbationSince})})
-      await archiveCircumstances(tx.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: tx.now})
+      await archiveProbationAndAbsence(tx.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: tx.now})
     }
   await recordDepartmentTransfers(tx, order, changes, transfers)
   return changes
@@ -204,7 +211,7 @@ function rowAfter(
   row: OfficialRow,
   transfer?: DepartmentTransfer,
 ): OfficialRow {
-  const values = officialValuesAfterLine(
+  const values = getOfficialValuesAfterOrderLine(
     line,
     transfer?.leavesPost ? {...row, positionId: null, positionNumber: null} : row,
     effectiveOn,

@@ -7,25 +7,25 @@ import type {Day} from '#thai'
 import {civilServant} from '../../official/official.ts'
 import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
 import {leftService, toStoredOfficialStatus} from '../../official/official-status.ts'
-import {levelBelongsTo} from '../../position/position-level.ts'
-import {validateActingLines} from '../acting/acting.actions.ts'
+import {isLevelOfPositionType} from '../../position/position-level.ts'
+import {validateActingOrderLines} from '../acting/acting.actions.ts'
 import {isSalaryAmendment} from '../increase/increase.ts'
-import {validateLinePositions} from '../line/line.posts.store.ts'
+import {validateOrderLinePositions} from '../line/line.posts.store.ts'
 import {loadSalariesFromDate} from '../line/line.store.ts'
-import {pickValuesSetByLine} from '../line-values.ts'
+import {pickValuesSetByOrderLine} from '../line-values.ts'
 import {type LatestStartDates, listOrderLines, loadLatestStartDates, officialsByIds, orderById} from '../order.store.ts'
 import {
   appointmentOrderActions,
   grantsMandate,
-  type LineProblem,
-  listDatedKindsWritten,
+  listHistoriesChangedByOrderLine,
   type OrderAction,
+  type OrderLineProblems,
   undoesAnotherOrder,
 } from '../order.ts'
 import {validateRenewalLines} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {listMissingTransferDetails} from '../transfer/transfer.store.ts'
-import {findLinesWithLaterChanges} from './effect.undo.actions.ts'
+import {findOrderLinesWithLaterChanges} from './effect.undo.actions.ts'
 import {findBackdatedPromotions} from './late-rows.ts'
 
 type Values = OfficialValues & {positionId: string | null}
@@ -34,8 +34,8 @@ type Values = OfficialValues & {positionId: string | null}
  * Returns an official's values after a line of a personnel order takes effect. Fields that the line does not set keep
  * their current values.
  */
-export function officialValuesAfterLine(line: OrderLineTable, row: OfficialRow, on: Day): Values {
-  const input = pickValuesSetByLine(line, on)
+export function getOfficialValuesAfterOrderLine(line: OrderLineTable, row: OfficialRow, on: Day): Values {
+  const input = pickValuesSetByOrderLine(line, on)
   const isNamed = input.positionNumber !== undefined
   const fillsPost = input.positionSince !== undefined
   const positionId = fillsPost ? (line.toPositionId ?? (isNamed ? null : row.positionId)) : row.positionId
@@ -56,11 +56,14 @@ type LineValidator = {
   ): Promise<Map<string, Message[]>>
 }
 
-const actingValidator: LineValidator = {concerns: ({action}) => grantsMandate(action), problems: validateActingLines}
+const actingValidator: LineValidator = {
+  concerns: ({action}) => grantsMandate(action),
+  problems: validateActingOrderLines,
+}
 
 const lineValidators: readonly LineValidator[] = [
   actingValidator,
-  {concerns: ({toPositionNumber}) => toPositionNumber !== null, problems: validateLinePositions},
+  {concerns: ({toPositionNumber}) => toPositionNumber !== null, problems: validateOrderLinePositions},
   {concerns: ({action}) => action === 'renew', problems: validateRenewalLines},
 ]
 
@@ -73,7 +76,7 @@ export async function validateOrderLines(
   order: OrderTable,
   lines: readonly OrderLineTable[],
   officials?: ReadonlyMap<string, OfficialRow>,
-): Promise<LineProblem[]> {
+): Promise<OrderLineProblems[]> {
   // A salary round validates its own people. Once signed, its orders are applied as they are and amended afterwards if
   // necessary.
   const isOfRound = order.salaryRoundId !== null
@@ -110,7 +113,10 @@ export async function validateOrderLines(
   return byLine(lines, found)
 }
 
-const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<string, Message[]>[]): LineProblem[] =>
+const byLine = (
+  lines: readonly OrderLineTable[],
+  found: readonly ReadonlyMap<string, Message[]>[],
+): OrderLineProblems[] =>
   lines.flatMap(({id: lineId, place, officialId}) => {
     const problems = found.flatMap((each) => each.get(lineId) ?? [])
     return problems.length > 0 ? [{lineId, place, officialId, problems}] : []
@@ -126,7 +132,7 @@ export async function validateOrderBeforeIssue(
   db: Reader,
   order: OrderTable,
   read?: OrderLineTable[],
-): Promise<LineProblem[]> {
+): Promise<OrderLineProblems[]> {
   const lines = read ?? (await listOrderLines(db, order.id))
   // Missing transfer details are reported only for a draft, whose entries, including imported ones, can still be
   // completed.
@@ -134,11 +140,11 @@ export async function validateOrderBeforeIssue(
   return [...(await obstaclesOf(db, order, lines)), ...open]
 }
 
-async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<LineProblem[]> {
+async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<OrderLineProblems[]> {
   if (!undoesAnotherOrder(order.kind)) return validateOrderLines(db, order, lines)
   const original = await orderById(db, order.correctsOrderId ?? '')
   const resting =
-    original?.state === 'applied' ? await findLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
+    original?.state === 'applied' ? await findOrderLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
   if (!lines.some(actingValidator.concerns)) return resting
   const people = await officialsByIds(
     db,
@@ -178,8 +184,8 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
   if (line.action === 'salary' && line.toSalary === null) add('salaryMissing')
   if (movingActions.has(line.action) && line.toUnitId === null && line.toPositionTitle === null) add('placeMissing')
   if (line.action === 'promote' && line.toPositionLevel === null) add('levelMissing')
-  problems.push(...validateLinePositionLevel(line, row))
-  for (const kind of listDatedKindsWritten(line)) {
+  problems.push(...validateOrderLinePositionLevel(line, row))
+  for (const kind of listHistoriesChangedByOrderLine(line)) {
     const last = latest[kind] ?? null
     // For an official who moves in, an existing row with the same date is not a conflict, because HR may have created
     // the personnel file from this very order.
@@ -190,14 +196,14 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
 }
 
 /** Checks that the position type and level fit together after an entry, which may set only one of them. */
-export function validateLinePositionLevel(line: OrderLineTable, row: OfficialRow): Message[] {
+export function validateOrderLinePositionLevel(line: OrderLineTable, row: OfficialRow): Message[] {
   // Any date can be passed here, because the date does not affect the position type or level.
-  const values = pickValuesSetByLine(line, row.enteredOn)
+  const values = pickValuesSetByOrderLine(line, row.enteredOn)
   if (!values.positionType && !values.positionLevel) return []
   if (row.personnelType !== civilServant)
     return [{key: 'order.problem.levelOfEmployee', values: {kind: row.personnelType}}]
   const {positionType: type, positionLevel: level} = {...row, ...values}
-  if (!type || !level || levelBelongsTo(level, type)) return []
+  if (!type || !level || isLevelOfPositionType(level, type)) return []
   return [{key: 'order.problem.levelOfOtherType', values: {level, type}}]
 }
 

@@ -8,28 +8,28 @@ import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
-import {type DatedKind, datedTables, supersedeDatedRows} from '../../official/official-file.store.ts'
+import {type DatedKind, officialHistoryTables, supersedeDatedRows} from '../../official/official-file.store.ts'
 import {type OfficialRow, recalculateOfficialColumns} from '../../official/official-row.ts'
 import {updateOfficialRows} from '../../official/official-write.store.ts'
-import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
+import {supersedeProbationAndAbsence} from '../../official/rule-subject/rule-subject.past.store.ts'
 import {parseIncreaseFigures} from '../increase/increase.ts'
 import {listOrderLines, orders} from '../order.store.ts'
-import {formatOrderNumber, type LineProblem, listDatedKindsWritten, orderActions} from '../order.ts'
+import {formatOrderNumber, listHistoriesChangedByOrderLine, type OrderLineProblems, orderActions} from '../order.ts'
 import {findSupersededRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {undoDepartmentTransfers} from '../transfer/transfer.actions.ts'
 
-const kinds = Object.keys(datedTables) as DatedKind[]
+const kinds = Object.keys(officialHistoryTables) as DatedKind[]
 
 /**
  * Undoes an order and marks it as cancelled.
  * @returns the later changes that depend on the order; if there are any, nothing is written
  */
-export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promise<LineProblem[]> {
+export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promise<OrderLineProblems[]> {
   const order = await orders.locked(tx, id, null)
   const lines = await listOrderLines(tx.db, id)
   if (order.state === 'applied') {
-    const problems = await findLinesWithLaterChanges(tx.db, lines)
+    const problems = await findOrderLinesWithLaterChanges(tx.db, lines)
     if (problems.length > 0) return problems
     for (const {row, next} of await revertOrderLines(tx, lines, by.subject)) {
       const {before, after} = diffOfficialFields(row, next)
@@ -51,14 +51,15 @@ export async function revertOrderLines(tx: Tx, lines: readonly OrderLineTable[],
   await undoRenewals(tx, lines, reason, locked)
   await undoDepartmentTransfers(tx, lines, reason, locked)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
-  await supersedeCircumstances(tx.db, passed, tx.now)
+  await supersedeProbationAndAbsence(tx.db, passed, tx.now)
   for (const kind of kinds) {
-    const own = lines.filter((line) => listDatedKindsWritten(line).includes(kind))
+    const own = lines.filter((line) => listHistoriesChangedByOrderLine(line).includes(kind))
     const rows = own.flatMap((line) => [line.id, line.backId])
     await supersedeDatedRows(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
   }
   const holding = new Map<DatedKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>()
-  for (const kind of kinds) holding.set(kind, await loadDatedRowsInForce(tx.db, datedTables[kind], ids, tx.today))
+  for (const kind of kinds)
+    holding.set(kind, await loadDatedRowsInForce(tx.db, officialHistoryTables[kind], ids, tx.today))
   const changes = lines.flatMap((line) => {
     const row = locked.get(line.officialId)
     return row ? [{row, next: rowBefore(tx, line, row, holding)}] : []
@@ -87,7 +88,7 @@ function rowBefore(
   row: OfficialRow,
   holding: ReadonlyMap<DatedKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>,
 ): OfficialRow {
-  const values = listDatedKindsWritten(line).flatMap((kind) => {
+  const values = listHistoriesChangedByOrderLine(line).flatMap((kind) => {
     const holds = holding.get(kind)?.get(row.id)
     return holds ? restoredColumns[kind].map((field) => [field, holds[field] ?? null]) : []
   })
@@ -100,7 +101,7 @@ function rowBefore(
 async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderLineTable[]): Promise<string[]> {
   const rows = await readInBatches(kind === 'status' ? [] : lines, (batch) =>
     db
-      .selectFrom(datedTables[kind])
+      .selectFrom(officialHistoryTables[kind])
       .select('id')
       .where(
         'officialId',
@@ -124,11 +125,14 @@ const isManualLine = (line: OrderLineTable) =>
  * Finds the entries that cannot be undone because a later change follows their dated rows, naming the later order if
  * there is one.
  */
-export async function findLinesWithLaterChanges(db: Reader, lines: readonly OrderLineTable[]): Promise<LineProblem[]> {
+export async function findOrderLinesWithLaterChanges(
+  db: Reader,
+  lines: readonly OrderLineTable[],
+): Promise<OrderLineProblems[]> {
   const found = new Map<string, {line: OrderLineTable; laterRow: string}>()
   for (const kind of kinds) {
     const own = lines.filter(
-      (line) => listDatedKindsWritten(line).includes(kind) && !(kind === 'salary' && isManualLine(line)),
+      (line) => listHistoriesChangedByOrderLine(line).includes(kind) && !(kind === 'salary' && isManualLine(line)),
     )
     const ids = own.map(({officialId}) => officialId)
     const latest = await latestRows(db, kind, ids)
@@ -154,7 +158,7 @@ export async function findLinesWithLaterChanges(db: Reader, lines: readonly Orde
 async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>
     db
-      .selectFrom(datedTables[kind])
+      .selectFrom(officialHistoryTables[kind])
       .selectAll()
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)

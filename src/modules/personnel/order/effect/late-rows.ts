@@ -7,7 +7,7 @@ import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import {type OfficialRow, recalculateOfficialColumns, toPostingColumns} from '../../official/official-row.ts'
 import type {OfficialDatedRow, PostingColumns} from '../../tables.ts'
 import {parseIncreaseFigures} from '../increase/increase.ts'
-import {pickValuesSetByLine} from '../line-values.ts'
+import {pickValuesSetByOrderLine} from '../line-values.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 type Lines = readonly OrderLineTable[]
@@ -78,7 +78,7 @@ export async function propagateBackdatedChanges(
   const promoted = changes.filter(({line}) => promotions.has(line.id))
   const postings = promoted.flatMap(({line}) => {
     const {eve, later} = promotions.get(line.id) as Promotion
-    const {positionType, positionLevel, positionTitle} = {...eve, ...pickValuesSetByLine(line, on)}
+    const {positionType, positionLevel, positionTitle} = {...eve, ...pickValuesSetByOrderLine(line, on)}
     return later
       .filter((row) => row.positionType === eve.positionType && row.positionLevel === eve.positionLevel)
       .map((row) => ({

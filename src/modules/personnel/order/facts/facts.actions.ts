@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {orderLineById, orderLines, orders} from '../order.store.ts'
 import {activeOrderStates} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import type {LineFacts} from './facts.fields.ts'
+import type {OrderLineComplianceAnswers} from './facts.fields.ts'
 
 /**
  * Records the details that compliance rules need about an official in a personnel order, such as whether the official
@@ -11,7 +11,11 @@ import type {LineFacts} from './facts.fields.ts'
  * @throws Refusal not-found or forbidden; conflict if the order is no longer active or has changed; invalid for a
  * future date.
  */
-export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts): Promise<void> {
+export async function recordOrderLineComplianceAnswers(
+  tx: Tx,
+  lineId: string,
+  input: OrderLineComplianceAnswers,
+): Promise<void> {
   const {line, order} = await lockLine(tx, lineId)
   if (!activeOrderStates.includes(order.state)) throw conflict('order.problem.bindsNobody')
   if (order.version !== input.version) throw conflict('order.problem.changedMeanwhile')

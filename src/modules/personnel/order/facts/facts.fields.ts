@@ -39,10 +39,10 @@ export const resignationFactFields = {
 }
 
 export const orderLineFactFields = {...orderFactFields, ...appointmentFactFields, ...resignationFactFields}
-export type LineFacts = Partial<Input<typeof orderLineFactFields>> & {version: number}
+export type OrderLineComplianceAnswers = Partial<Input<typeof orderLineFactFields>> & {version: number}
 
 /** The initial form values for a personnel order's compliance questions, all of them unanswered. */
-export const unansweredOrderFacts = {orderedBy: '', delegationCited: '', consent: '', politicalOrElection: ''}
+export const emptyOrderComplianceAnswers = {orderedBy: '', delegationCited: '', consent: '', politicalOrElection: ''}
 
 /** Converts a stored 1, 0 or null to the form value 'yes', 'no' or ''. */
 export const toYesNoFormValue = (stored: number | null): string => (stored === null ? '' : stored === 1 ? 'yes' : 'no')

@@ -6,7 +6,7 @@ import {omitFormFields} from '../../fields.ts'
 import {officialsByIds, orderLineById, orders} from '../order.store.ts'
 import {appointmentOrderActions, orderLinePath, orderPath, resignationOrderActions} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
-import {recordLineFacts} from './facts.actions.ts'
+import {recordOrderLineComplianceAnswers} from './facts.actions.ts'
 import {
   appointmentFactFields,
   orderFactFields,
@@ -61,7 +61,7 @@ export function orderLineFactRoutes(router: Routes, deps: Deps): void {
             delegationCited,
             orderedBy: origin === 'own' ? undefined : input.orderedBy,
           }
-      return recordLineFacts(tx, line.id, {...facts, version})
+      return recordOrderLineComplianceAnswers(tx, line.id, {...facts, version})
     },
     flash: 'order.said.factsRecorded',
   })

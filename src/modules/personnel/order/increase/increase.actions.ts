@@ -5,15 +5,15 @@ import {copyWording} from '#services/documents'
 import {validateOrderLines} from '../effect/effect.ts'
 import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
 import {insertOrderLines, orders} from '../order.store.ts'
-import type {LineProblem} from '../order.ts'
+import type {OrderLineProblems} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {serializeValuesBeforeOrder} from '../values-before.store.ts'
 import {findReplacedSalaryOrder} from './increase.store.ts'
 import {
-  folderMemoKind,
   type IncreaseFigures,
   type IncreaseTerms,
   parseIncreaseTerms,
+  salaryOrdersMemoWordingKey,
   salaryOrderWordingKey,
 } from './increase.ts'
 
@@ -36,7 +36,7 @@ export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | '
 export async function draftSalaryIncreaseOrder(
   tx: Tx,
   {lines, terms, ...head}: IncreaseOrder,
-): Promise<{id: string; problems: LineProblem[]}> {
+): Promise<{id: string; problems: OrderLineProblems[]}> {
   const draft = {origin: 'own', orderedBy: 'governor', secret: 0, issued: 0, state: 'draft'} as const
   const officialIds = new Set(lines.map(({officialId}) => officialId))
   const replaced = await findReplacedSalaryOrder(tx.db, {...head, poolId: terms.poolId}, officialIds)
@@ -69,7 +69,7 @@ export async function draftSalaryIncreaseOrder(
 /** Copies the custom wording of a replaced order, and of its memorandum, to the new order. */
 async function inheritWording(tx: Tx, order: OrderTable, replacedId: string): Promise<void> {
   const {id, unitId} = order
-  for (const kind of [`order-${salaryOrderWordingKey(order)}`, folderMemoKind])
+  for (const kind of [`order-${salaryOrderWordingKey(order)}`, salaryOrdersMemoWordingKey])
     await copyWording(tx, {kind, unitId}, replacedId, id, {subject: 'Order', subjectId: id, unitId})
 }
 

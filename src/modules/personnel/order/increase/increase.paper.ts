@@ -22,12 +22,12 @@ const hundredths = (value: number | null) => (value === null ? '-' : (value / 10
  * The placeholder key for an official's national ID. The archived document holds only the placeholder, which is filled
  * in for each reader.
  */
-export const nationalIdPassage = (officialId: string): string => `nationalId:${officialId}`
+export const nationalIdPlaceholderKey = (officialId: string): string => `nationalId:${officialId}`
 
 /**
  * The redaction key for totals and counts, which are shown only to users who may see the pay of everyone in the order.
  */
-export const totalsPassage = 'totals'
+export const salaryTotalsRedactionKey = 'totals'
 
 export function sumIncreaseFigures(people: readonly IncreaseFigures[]) {
   const sum = (name: 'calculated' | 'raised' | 'specialPay') => people.reduce((all, each) => all + each[name], 0)
@@ -40,11 +40,11 @@ export function formatIncreaseHeadcount(people: readonly IncreaseFigures[], pay 
   return [raised && `ให้เลื่อน${pay} ${raised} ราย`, others && `ไม่เลื่อน${pay} ${others} ราย`].filter(Boolean).join(' และ')
 }
 
-export const arrearsText = (sum: number): string =>
+export const formatArrears = (sum: number): string =>
   sum === 0 ? 'ไม่มีส่วนต่าง' : `${sum > 0 ? 'ตกเบิก' : 'เรียกคืน'} ${formatBaht(Math.abs(sum))} บาท`
 
 export const formatMonthlyArrears = (months: readonly MonthAmount[]): string =>
-  months.map(({month, amount}) => `${formatMonth(month, 'th', 'short')} ${arrearsText(amount)}`).join(', ')
+  months.map(({month, amount}) => `${formatMonth(month, 'th', 'short')} ${formatArrears(amount)}`).join(', ')
 
 type Person = {line: OrderLineTable; name: string; posting: Partial<PostingColumns>; salary: unknown}
 type PersonWithFigures = Omit<Person, 'salary'> & IncreaseFigures & {salary: number}
@@ -58,7 +58,7 @@ function rowOf(person: PersonWithFigures) {
   const own = (text: string) => markWithheld(line.officialId, text)
   return {
     place: String(line.place),
-    nationalId: markWithheld(nationalIdPassage(line.officialId), ''),
+    nationalId: markWithheld(nationalIdPlaceholderKey(line.officialId), ''),
     name,
     agency: person.agency ?? '',
     number: posting.positionNumber ?? '',
@@ -78,7 +78,7 @@ function arrearsRow({line, name, arrears = [], arrearsBefore = []}: PersonWithFi
   const own = (text: string) => markWithheld(line.officialId, text)
   const months = own(formatMonthlyArrears(arrears) || '-')
   const before = own(formatMonthlyArrears(arrearsBefore) || '-')
-  return {place: String(line.place), name, months, before, total: own(arrearsText(sumMonthlyAmounts(arrears)))}
+  return {place: String(line.place), name, months, before, total: own(formatArrears(sumMonthlyAmounts(arrears)))}
 }
 
 /**
@@ -96,7 +96,7 @@ export function buildIncreaseOrderContent(
     salary: Number(each.salary ?? 0),
   }))
   const terms = parseIncreaseTerms(order)
-  const all = (text: string) => markWithheld(totalsPassage, text)
+  const all = (text: string) => markWithheld(salaryTotalsRedactionKey, text)
   const {calculated, raised, specialPay} = sumIncreaseFigures(people)
   const salaries = people.reduce((sum, {salary}) => sum + salary, 0)
   const isSpecial = order.kind === 'special-pay'

@@ -2,19 +2,19 @@
 
 import type {Reader} from '#core'
 import {type DocumentBlock, documentCell, headingBlock, labelledBlocks, numericCell} from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
-import {officialNames} from '../../official/official-records.store.ts'
+import {loadOfficialNames} from '../../official/official-records.store.ts'
 import {listOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
-import {arrearsText, formatIncreaseHeadcount, sumIncreaseFigures} from './increase.paper.ts'
+import {formatArrears, formatIncreaseHeadcount, sumIncreaseFigures} from './increase.paper.ts'
 import {
-  folderMemoKind,
   type IncreaseFigures,
   type IncreaseTerms,
   isSalaryAmendment,
   parseIncreaseFigures,
   parseIncreaseTerms,
+  salaryOrdersMemoWordingKey,
   sumMonthlyAmounts,
 } from './increase.ts'
 
@@ -26,7 +26,7 @@ type FormatName = (id: string, name: string) => string
 
 async function readOrder(db: Reader, order: OrderTable, formatName: FormatName) {
   const lines = await listOrderLines(db, order.id)
-  const names = await officialNames(
+  const names = await loadOfficialNames(
     db,
     lines.map(({officialId}) => officialId),
   )
@@ -45,7 +45,7 @@ function resultText({salary, raised, specialPay, remark, arrears}: OrderWithPeop
     salary === null
       ? `ค่าตอบแทนพิเศษเดือนละ ${baht(specialPay)}`
       : `เดิม ${baht(salary - raised)} ${raised > 0 ? `เลื่อน ${baht(raised)} เป็น ${baht(salary)}` : 'ไม่ได้เลื่อน'}`
-  return distinct([result, remark, arrears && arrearsText(sumMonthlyAmounts(arrears))])
+  return distinct([result, remark, arrears && formatArrears(sumMonthlyAmounts(arrears))])
 }
 
 const annexOf = ({subject, people}: OrderWithPeople): DocumentBlock[] => [
@@ -100,7 +100,7 @@ function budgetOf(orders: OrderWithPeople[]): string {
  * The headings of the memorandum's sections that state pay or appraisal results. These sections are hidden from users
  * who may not see pay.
  */
-export const payLabels = ['ข้อเท็จจริง', 'วงเงิน'] as const
+export const payRestrictedMemoHeadings = ['ข้อเท็จจริง', 'วงเงิน'] as const
 
 const defaultWording = `
   ขอเสนอคำสั่ง{จังหวัด} เรื่อง {เรื่อง} เพื่อโปรดพิจารณา ดังนี้
@@ -111,7 +111,7 @@ const defaultWording = `
   {ข้อควรตรวจสอบ}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้`
 
-export async function buildSalaryFolderMemo(db: Reader, folder: readonly OrderTable[], formatName: FormatName) {
+export async function buildSalaryOrdersApprovalMemo(db: Reader, folder: readonly OrderTable[], formatName: FormatName) {
   const orders: OrderWithPeople[] = []
   for (const order of folder) orders.push(await readOrder(db, order, formatName))
   const [first] = orders as [OrderWithPeople]
@@ -132,13 +132,13 @@ export async function buildSalaryFolderMemo(db: Reader, folder: readonly OrderTa
     ' และ',
   )
   // Use the screening note of the most recent draft, which says whether amounts have changed since the screening.
-  const body = shippedBody({
-    kind: folderMemoKind,
+  const body = buildBodyFromStandardWording({
+    kind: salaryOrdersMemoWordingKey,
     unitId: first.unitId,
     shipped: defaultWording,
     required: {
-      ข้อเท็จจริง: labelledBlocks(payLabels[0], factsOf(orders)),
-      วงเงิน: labelledBlocks(payLabels[1], budgetOf(orders)),
+      ข้อเท็จจริง: labelledBlocks(payRestrictedMemoHeadings[0], factsOf(orders)),
+      วงเงิน: labelledBlocks(payRestrictedMemoHeadings[1], budgetOf(orders)),
       การกลั่นกรอง: labelledBlocks('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
       ข้อกฎหมาย: labelledBlocks('ข้อกฎหมาย', cites),
       ข้อควรตรวจสอบ: labelledBlocks('ข้อควรตรวจสอบก่อนลงนาม', distinct(orders.map(({warnings}) => warnings))),

@@ -65,7 +65,7 @@ export type IncreaseTerms = {
 export const parseIncreaseTerms = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
 
 /** The functions that the salary round module provides for its orders. */
-export type SalaryRounds = {
+export type SalaryRoundHooks = {
   /** Lists the ways in which these orders differ from a recalculation with current records. */
   outdated(deps: Deps, db: Reader, orders: readonly OrderTable[]): Promise<Message[]>
   /** Replaces outdated drafts. `href` is the page to redirect to if nothing can be submitted yet. */
@@ -83,11 +83,11 @@ export type SalaryRounds = {
 
 declare module '#core' {
   interface Module {
-    salaryRounds?(): Promise<SalaryRounds>
+    salaryRounds?(): Promise<SalaryRoundHooks>
   }
 }
 
-export function salaryRounds({modules}: Pick<Deps, 'modules'>): Promise<SalaryRounds> {
+export function loadSalaryRoundHooks({modules}: Pick<Deps, 'modules'>): Promise<SalaryRoundHooks> {
   const read = modules.find((module) => module.salaryRounds)?.salaryRounds
   if (!read) throw new Error('no module keeps salary rounds')
   return read()
@@ -120,4 +120,4 @@ export const salaryOrderWordingKey = ({kind, correctsOrderId}: OrderTable): stri
   `${correctsOrderId ? 'amend' : 'round'}-${kind}`
 
 /** The key of the wording template for the memorandum that submits a salary round's orders. */
-export const folderMemoKind = 'salary-order-request'
+export const salaryOrdersMemoWordingKey = 'salary-order-request'

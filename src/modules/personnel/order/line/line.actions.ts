@@ -2,16 +2,16 @@
 
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
-import {loadUnitsUnderOffice} from '#services/mandates'
+import {loadUnitAndSubordinateIds} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {visibleUnits} from '../../unit/unit.store.ts'
+import {loadVisibleUnitsById} from '../../unit/unit.store.ts'
 import {type ActingLine, buildActingOrderLine} from '../acting/acting.ts'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
 import {lockDraftOrder} from '../order.actions.ts'
 import {listOrderLines, officialsByIds, orderLines, resolveOrderAction} from '../order.store.ts'
-import {crossesProvince, type OrderAction, type OrderKind, orderPath, undoesAnotherOrder} from '../order.ts'
+import {isCrossProvinceMove, type OrderAction, type OrderKind, orderPath, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {fillLinesFromPositions, linkLinesToPositions} from './line.posts.store.ts'
+import {fillOrderLinesFromPositions, linkOrderLinesToPositions} from './line.posts.store.ts'
 import {blankOrderLine, type OrderLineInput, toOrderLineColumns} from './line.ts'
 import {assertPlausibleOrderLine} from './line.warnings.ts'
 
@@ -65,7 +65,7 @@ export async function addFirstOfficialToOrder(tx: Tx, orderId: string, officialI
  * @throws Refusal `invalid` if it names agencies outside the office
  */
 export async function validateActingLineInput(tx: Tx, deps: Deps, input: ActingLine): Promise<OrderLineInput> {
-  const reached = await loadUnitsUnderOffice(tx, deps, input.toUnitId)
+  const reached = await loadUnitAndSubordinateIds(tx, deps, input.toUnitId)
   if (input.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
   return buildActingOrderLine(input)
 }
@@ -119,7 +119,7 @@ export async function validateOrderLineInputs(
   officials: Officials,
 ): Promise<Problem[][]> {
   const unitIds = [...new Set(inputs.flatMap(({toUnitId}) => toUnitId ?? []))]
-  const units = await visibleUnits(db, ability, unitIds)
+  const units = await loadVisibleUnitsById(db, ability, unitIds)
   const present = new Set(lines.map(({officialId}) => officialId))
   return inputs.map(({officialId, toUnitId}) => {
     const problems: Problem[] = []
@@ -156,7 +156,7 @@ export async function buildOrderLineRows(
 ): Promise<OrderLineTable[]> {
   const action = await requireOrderLineAction(db, order)
   const lines = inputs.map((line, at) => newRow(order, action, last + at + 1, line))
-  return fillLinesFromPositions(db, await linkLinesToPositions(db, lines, officials, {isNew: true}))
+  return fillOrderLinesFromPositions(db, await linkOrderLinesToPositions(db, lines, officials, {isNew: true}))
 }
 
 const newRow = (order: OrderTable, action: OrderAction, place: number, input: OrderLineInput): OrderLineTable => ({
@@ -167,7 +167,7 @@ const newRow = (order: OrderTable, action: OrderAction, place: number, input: Or
   action,
   toPositionId: null,
   ...toOrderLineColumns(input),
-  ...(!crossesProvince(action) && {otherOffice: null}),
+  ...(!isCrossProvinceMove(action) && {otherOffice: null}),
   details: input.details ? JSON.stringify(input.details) : null,
   heldBefore: null,
   appliedAt: null,

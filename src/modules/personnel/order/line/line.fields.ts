@@ -2,10 +2,16 @@
 
 import {approverOffices} from '#core'
 import {field, type Input, type Option, plainOptions} from '#web'
-import {choices, optionalChoice, optionalNumberText, optionalTickedValues, problemAt} from '#web/fields'
-import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
+import {
+  buildFieldError,
+  multipleChoiceSchema,
+  optionalChoice,
+  optionalIdentifierNumber,
+  optionalTickedValues,
+} from '#web/fields'
+import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
-import {crossesProvince, datedKindsByAction, type OrderAction} from '../order.ts'
+import {historiesChangedByOrderAction, isCrossProvinceMove, type OrderAction} from '../order.ts'
 
 const officialId = field.reference({label: 'order.line.official'})
 
@@ -19,7 +25,7 @@ export const orderLineFields = {
   otherOffice: field.text(200, {...optional('otherOffice'), help: 'order.line.otherOfficeHelp'}),
   toUnitId: field.reference(optional('toUnitId')),
   toPositionTitle: field.text(200, optional('toPositionTitle')),
-  toPositionNumber: field.parsedBy(field.text(60, optional('toPositionNumber')), optionalNumberText(60)),
+  toPositionNumber: field.withSchema(field.text(60, optional('toPositionNumber')), optionalIdentifierNumber(60)),
   toPositionType: oneOf('toPositionType', positionTypes),
   toPositionLevel: oneOf('toPositionLevel', positionLevels),
   toDepartment: belonging('toDepartment'),
@@ -35,8 +41,8 @@ export const validateLineTypeAndLevel = ({
   toPositionType: type,
   toPositionLevel: level,
 }: Partial<Input<typeof orderLineFields>>) =>
-  type && level && !levelBelongsTo(level, type)
-    ? [problemAt('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
+  type && level && !isLevelOfPositionType(level, type)
+    ? [buildFieldError('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
     : []
 
 /**
@@ -44,13 +50,13 @@ export const validateLineTypeAndLevel = ({
  * validation checks them.
  */
 export function orderLineWidgets(action: OrderAction | null, units: readonly Option[]) {
-  const kinds = action === null ? [] : datedKindsByAction[action]
+  const kinds = action === null ? [] : historiesChangedByOrderAction[action]
   const only = (isShown: boolean, ...names: (keyof typeof orderLineFields)[]) =>
     Object.fromEntries(isShown ? [] : names.map((name) => [name, null]))
   return {
     toUnitId: {options: units},
     toSalary: {optional: action !== 'salary'},
-    otherOffice: crossesProvince(action) ? {optional: action === 'move-in'} : null,
+    otherOffice: isCrossProvinceMove(action) ? {optional: action === 'move-in'} : null,
     administration: null,
     lowerLevel: null,
     ...only(
@@ -63,7 +69,7 @@ export function orderLineWidgets(action: OrderAction | null, units: readonly Opt
       'consent',
     ),
     ...only(action === 'transfer' || action === 'move-in', 'toDepartment', 'toRegisterKeeper', 'toPayer'),
-    ...(crossesProvince(action) && {toDepartment: {help: 'order.line.transferHelp'}}),
+    ...(isCrossProvinceMove(action) && {toDepartment: {help: 'order.line.transferHelp'}}),
     ...only(kinds.includes('salary'), 'toSalary'),
     ...only(action === 'second', 'untilOn'),
     ...only(action === 'resign', 'submittedOn', 'politicalOrElection', 'heldDays'),
@@ -76,20 +82,20 @@ const mandate = (name: string) => ({label: `mandate.${name}`, help: `mandate.${n
  * The fields of an acting or delegation entry: who acts, for which office, with what limits and until when. `matters`
  * lists all document types.
  */
-export const actingFields = (matters: readonly string[]) => ({
+export const buildActingOrderLineFields = (matters: readonly string[]) => ({
   officialId,
   office: field.radios(approverOffices.toReversed(), 'decision.office', mandate('office')),
   toUnitId: field.reference({label: 'order.acting.toUnitId', help: 'mandate.unitHelp'}),
   position: field.text(200, mandate('position')),
   untilOn: field.date({label: 'order.acting.untilOn', help: 'order.acting.untilHelp', optional: true}),
-  matters: field.custom({kind: 'checkboxes', ...mandate('matters'), optional: true}, choices(matters)),
+  matters: field.custom({kind: 'checkboxes', ...mandate('matters'), optional: true}, multipleChoiceSchema(matters)),
   limit: field.money({}, {...mandate('limit'), optional: true}),
   agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, optionalTickedValues()),
   consent: appointmentFactFields.consent,
 })
 
 /** The fields of a contract renewal entry: the employee, the end date and the contract number. */
-export const renewalFields = {
+export const contractRenewalLineFields = {
   officialId,
   untilOn: field.date({label: 'order.renewal.untilOn'}),
   contractNumber: field.text(60, {
@@ -99,12 +105,12 @@ export const renewalFields = {
   }),
 }
 
-const {office, toUnitId, position, matters, limit, agencies} = actingFields([])
+const {office, toUnitId, position, matters, limit, agencies} = buildActingOrderLineFields([])
 
 /** The entry fields of all order types together, in a sequence that suits every type's form. */
 export const allOrderLineFields = {
   ...{officialId, office, toUnitId, position},
   ...orderLineFields,
-  officialId: field.omissible(officialId),
-  ...{contractNumber: renewalFields.contractNumber, matters, limit, agencies},
+  officialId: field.asRemovableField(officialId),
+  ...{contractNumber: contractRenewalLineFields.contractNumber, matters, limit, agencies},
 }

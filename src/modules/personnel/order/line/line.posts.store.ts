@@ -1,14 +1,14 @@
 // Finds the numbered posts that lines of an order name, and checks whether they can be filled on its day.
 import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
-import {type Day, numberKey} from '#thai'
+import {type Day, toIdentifierComparisonKey} from '#thai'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import {loadPositionHoldings} from '../../position/position.store.ts'
 import {loadPositionCandidates, pickMatchingPosition} from '../../position/position-link.store.ts'
 import {listPositionNumberSpellings} from '../../position/position-link.ts'
 import {officialsByIds} from '../order.store.ts'
-import {datedKindsByAction, vacatesPosition} from '../order.ts'
+import {historiesChangedByOrderAction, vacatesPosition} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /**
@@ -17,7 +17,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
  * `final`, an entry without a title uses the official's current title. With `isNew`, a move that gives only a number
  * may match the only position with that number in another department.
  */
-export async function linkLinesToPositions(
+export async function linkOrderLinesToPositions(
   db: Reader,
   lines: readonly OrderLineTable[],
   rows: ReadonlyMap<string, OfficialRow>,
@@ -54,13 +54,16 @@ export async function linkLinesToPositions(
 }
 
 const fillsPost = ({action}: OrderLineTable): boolean =>
-  action !== 'second' && datedKindsByAction[action].includes('posting')
+  action !== 'second' && historiesChangedByOrderAction[action].includes('posting')
 
 /**
  * Fills each order line's empty unit, position title and position type from the registered position to which the line
  * refers.
  */
-export async function fillLinesFromPositions(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
+export async function fillOrderLinesFromPositions(
+  db: Reader,
+  lines: readonly OrderLineTable[],
+): Promise<OrderLineTable[]> {
   const posts = await postsOf(db, lines)
   return lines.map((line) => {
     const post = posts.get(line.toPositionId ?? '')
@@ -78,7 +81,7 @@ export async function fillLinesFromPositions(db: Reader, lines: readonly OrderLi
  * Checks that the positions named by entries can be filled on the effective date, and are not also filled by another
  * entry or order.
  */
-export async function validateLinePositions(
+export async function validateOrderLinePositions(
   db: Reader,
   order: Pick<OrderTable, 'id' | 'effectiveOn'>,
   named: readonly OrderLineTable[],
@@ -86,8 +89,11 @@ export async function validateLinePositions(
 ): Promise<Map<string, Message[]>> {
   // Look up again by number alone, because a different title does not make an occupied or frozen position number
   // available.
-  const untitled = (await linkLinesToPositions(db, named, people)).map((line) => ({...line, toPositionTitle: null}))
-  const lines = await linkLinesToPositions(db, untitled, people)
+  const untitled = (await linkOrderLinesToPositions(db, named, people)).map((line) => ({
+    ...line,
+    toPositionTitle: null,
+  }))
+  const lines = await linkOrderLinesToPositions(db, untitled, people)
   const repeated = findDuplicatePositions(lines)
   const unavailable = await findUnavailablePositions(db, lines, order.effectiveOn)
   const numbers = [
@@ -154,7 +160,7 @@ const postKey = ({
   toPositionNumber,
   toUnitId,
 }: Pick<OrderLineTable, 'toPositionId' | 'toPositionNumber' | 'toUnitId'>): string =>
-  toPositionId ?? `${numberKey(toPositionNumber ?? '')} ${toUnitId}`
+  toPositionId ?? `${toIdentifierComparisonKey(toPositionNumber ?? '')} ${toUnitId}`
 
 type Post = {
   id: string

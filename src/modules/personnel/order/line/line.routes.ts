@@ -14,7 +14,7 @@ import {
 } from '../../official/unusual.ts'
 import {parseGrantedAuthority, toMandateKind} from '../acting/acting.ts'
 import type {OrderCorrectionReason} from '../correction/correction.ts'
-import {toYesNoFormValue, unansweredOrderFacts} from '../facts/facts.fields.ts'
+import {emptyOrderComplianceAnswers, toYesNoFormValue} from '../facts/facts.fields.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
 import {findLineInOrder, officialsByIds, resolveOrderAction} from '../order.store.ts'
 import {orderLinesPerPage, orderPath} from '../order.ts'
@@ -23,11 +23,11 @@ import {buildRenewalOrderLine, parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addOrderLine, changeOrderLine, removeOrderLine, validateActingLineInput} from './line.actions.ts'
 import {
-  actingFields,
   allOrderLineFields,
+  buildActingOrderLineFields,
+  contractRenewalLineFields,
   orderLineFields,
   orderLineWidgets,
-  renewalFields,
   validateLineTypeAndLevel,
 } from './line.fields.ts'
 import {loadOrderLineOptions} from './line.store.ts'
@@ -91,7 +91,11 @@ export function registerOrderLineForms(
       postTo,
       load: (ctx: Ctx) => loadLine(ctx, deps, isNew),
       requireOpen,
-      fields: {...allOrderLineFields, ...unusualConfirmationFields, reason: field.omissible(orderCorrectionReason)},
+      fields: {
+        ...allOrderLineFields,
+        ...unusualConfirmationFields,
+        reason: field.asRemovableField(orderCorrectionReason),
+      },
       adapt: ({fields}) => ({
         ...omitFormFields(allOrderLineFields),
         ...fields,
@@ -103,7 +107,7 @@ export function registerOrderLineForms(
       async values({line, found}) {
         if (line) return valuesOf(line)
         const {officials} = await found()
-        return {...unansweredOrderFacts, ...(officials.length === 1 && {officialId: officials[0]?.value})}
+        return {...emptyOrderComplianceAnswers, ...(officials.length === 1 && {officialId: officials[0]?.value})}
       },
       version: ({version}) => (isCorrection ? version : undefined),
       page: async (order, t) => ({
@@ -132,8 +136,8 @@ async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
   const {caller, body} = ctx.state
   const does = await resolveOrderAction(deps.db, order)
   const matters = toMandateKind(does ?? '') && (await loadApprovalKinds(deps.modules))
-  const acting = matters && actingFields([...matters.keys()])
-  const fields: object = acting ?? (does === 'renew' ? renewalFields : orderLineFields)
+  const acting = matters && buildActingOrderLineFields([...matters.keys()])
+  const fields: object = acting ?? (does === 'renew' ? contractRenewalLineFields : orderLineFields)
   const typed = ctx.query.q ?? body.q
   const q = typeof typed === 'string' ? typed.trim().slice(0, 100) : ''
   // Search for officials lazily and at most once, because the results are needed only when the form is displayed.
@@ -188,7 +192,7 @@ function valuesOf(line: OrderLineTable) {
 async function lineInput(tx: Tx, deps: Deps, {line, does, acting}: Loaded, {state}: Ctx): Promise<OrderLineInput> {
   const body = {...state.body, ...(line && {officialId: line.officialId})}
   if (acting) return validateActingLineInput(tx, deps, parseFields(acting, body))
-  if (does === 'renew') return buildRenewalOrderLine(parseFields(renewalFields, body))
+  if (does === 'renew') return buildRenewalOrderLine(parseFields(contractRenewalLineFields, body))
   return {
     ...parseFields(orderLineFields, body),
     confirmed: areUnusualValuesConfirmed(body),

@@ -3,7 +3,7 @@
 import {type Ability, can, type Deps, type Reader, readInBatches} from '#core'
 import {type Day, fullName} from '#thai'
 import {searchCorrectableOfficials} from '../../official/list/list.read.ts'
-import {visibleOfficial} from '../../official/official-file.store.ts'
+import {findVisibleOfficial} from '../../official/official-file.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import type {OfficialDatedRow} from '../../tables.ts'
@@ -13,7 +13,7 @@ import type {OrderLineTable} from '../tables.ts'
 
 /** Loads an official, or returns null if the user may not add that official to an order. */
 export async function findOfficialForOrder(db: Reader, ability: Ability, id: string): Promise<OfficialRow | null> {
-  const row = await visibleOfficial(db, ability, id)
+  const row = await findVisibleOfficial(db, ability, id)
   return row && can(ability, 'correct', 'Official', row) ? row : null
 }
 
@@ -49,7 +49,7 @@ export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: Off
   )
 
 /** Builds the query for salary rows in date order, each with the action and salary round of the order that wrote it. */
-export const salariesWithSource = (db: Reader) =>
+export const selectSalariesWithSourceOrder = (db: Reader) =>
   db
     .selectFrom('officialSalary as pay')
     .leftJoin('personnelOrderLine as line', (join) =>
@@ -71,7 +71,9 @@ export const salariesWithSource = (db: Reader) =>
 
 /** Loads the salary rows that start on or after a date, by official, for the entries that set a salary. */
 export async function loadSalariesFromDate(db: Reader, lines: readonly OrderLineTable[], day: Day) {
-  const query = salariesWithSource(db).where('pay.supersededAt', 'is', null).where('pay.validFrom', '>=', day)
+  const query = selectSalariesWithSourceOrder(db)
+    .where('pay.supersededAt', 'is', null)
+    .where('pay.validFrom', '>=', day)
   const ids = lines.flatMap(({officialId, toSalary}) => (toSalary === null ? [] : officialId))
   const rows = await readInBatches(ids, (batch) => query.where('pay.officialId', 'in', batch))
   const described = rows.map((row) => ({

@@ -10,8 +10,8 @@ import {findUnusualOfficialValues, withConfirmationRequest} from '../../official
 import {mapUnitsToDepartments} from '../../position/department.ts'
 import {departmentPositionKey, listPositionNumberHolders} from '../../position/shared-post.store.ts'
 import {allUnits} from '../../unit/unit.store.ts'
-import {validateLinePositionLevel} from '../effect/effect.ts'
-import {pickValuesSetByLine} from '../line-values.ts'
+import {validateOrderLinePositionLevel} from '../effect/effect.ts'
+import {pickValuesSetByOrderLine} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
 import {undoesAnotherOrder, vacatesPosition} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -33,7 +33,7 @@ async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLin
     const row = people.get(line.officialId)
     if (!row) return []
     const before = {...row, ...postings.get(row.id), ...salaries.get(row.id), id: row.id}
-    return [{line, before, after: {...before, ...pickValuesSetByLine(line, order.effectiveOn)}}]
+    return [{line, before, after: {...before, ...pickValuesSetByOrderLine(line, order.effectiveOn)}}]
   })
 }
 
@@ -55,15 +55,18 @@ export async function assertPlausibleOrderLine(
         message,
       }),
     )
-    const impossible = validateLinePositionLevel(line, before).map((message) => ({field: 'toPositionLevel', message}))
+    const impossible = validateOrderLinePositionLevel(line, before).map((message) => ({
+      field: 'toPositionLevel',
+      message,
+    }))
     const problems = [...impossible, ...withConfirmationRequest(unusual)]
     if (problems.length > 0) throw invalid(problems)
   }
 }
 
-export type LineWarning = Pick<OrderLineTable, 'id' | 'place' | 'officialId'> & {messages: Message[]}
+export type OrderLineWarning = Pick<OrderLineTable, 'id' | 'place' | 'officialId'> & {messages: Message[]}
 
-export const formatOrderLineWarning = ({messages}: LineWarning, t: Translate): string =>
+export const formatOrderLineWarning = ({messages}: OrderLineWarning, t: Translate): string =>
   messages.map(({key, values}) => t(key, values)).join(' · ')
 
 /**
@@ -82,7 +85,7 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
   const {atStake} = await loadOverseers(db, order.effectiveOn)
   const later = await loadSalariesFromDate(db, lines, order.effectiveOn)
   const mayPayLess = undoesAnotherOrder(order.kind) || penaltySubjectPattern.test(order.subject)
-  return changes.flatMap(({line, before, after}): LineWarning[] => {
+  return changes.flatMap(({line, before, after}): OrderLineWarning[] => {
     const messages = findUnusualOfficialValues(before, after, order.effectiveOn).map(({message}) => message)
     if (!mayPayLess && (after.salary ?? 0) < (before.salary ?? 0)) messages.push({key: 'order.paysLess'})
     const next = later.get(line.officialId)?.find(({validFrom}) => validFrom !== order.effectiveOn)
@@ -105,7 +108,7 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
 
 /**
  * Finds the entries that assign a position number which another official still holds. For registered positions,
- * `validateLinePositions` rejects this instead.
+ * `validateOrderLinePositions` rejects this instead.
  */
 async function findSharedPositionNumbers(
   db: Reader,

@@ -3,7 +3,7 @@ import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
 import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {crossesProvince, formatOrderNumber, orderPath, orderStatusBadge} from '../order.ts'
+import {formatOrderNumber, isCrossProvinceMove, orderPath, orderStatusBadge} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import {type IssuedOrder, listIssuedOrdersForOfficial} from './list.store.ts'
 
@@ -32,7 +32,7 @@ export async function listPersonnelFileOrders(
 
 const nameOf = (order: OwnOrder, t: Translate): string =>
   [
-    formatOrderKind(crossesProvince(order.action) ? order.action : order.kind, order.isReinstatement, t),
+    formatOrderKind(isCrossProvinceMove(order.action) ? order.action : order.kind, order.isReinstatement, t),
     formatOrderNumber(order),
     order.otherOffice && `(${order.otherOffice})`,
   ]

@@ -1,12 +1,18 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, pluckIds} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
-import {arrangeList, arrangeSheet, listRoutes, type Sheet, splitRowsIntoBatches} from '#services/lists'
+import type {ExportCellValue} from '#lib/sheets'
+import {
+  applyListSortAndGrouping,
+  buildSortedOrGroupedExport,
+  listRoutes,
+  type Sheet,
+  splitRowsIntoBatches,
+} from '#services/lists'
 import {fullName} from '#thai'
 import {buildPager, type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {loadVisibleOfficialNames} from '../../position/position.store.ts'
 import {decodeKeysetCursor, encodeKeysetCursor} from '../../position/position-list.ts'
-import {unitDirectory, unitExportEvent} from '../../unit/unit-directory.ts'
+import {createUnitExportEventBuilder, unitDirectory} from '../../unit/unit-directory.ts'
 import {countOrderLines} from '../order.store.ts'
 import {formatOrderNumber, orderPath, orderStatusBadge, ordersPath} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
@@ -30,7 +36,7 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
   const filter = readOrderFilter(query)
   const from = decodeKeysetCursor(query.after)
   const t = translatorFor(ctx)
-  const list = await arrangeList(ctx, ordersSource(db, ability, filter, t), {pageSize: orderListPageSize})
+  const list = await applyListSortAndGrouping(ctx, ordersSource(db, ability, filter, t), {pageSize: orderListPageSize})
   const rows = list.rows ?? (await listOrders(db, ability, filter, {from, limit: orderListPageSize + 1}))
   const {officialId} = filter
   const official =
@@ -154,7 +160,7 @@ async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
   const [unitId = ''] = (await unitDirectory(db)).keys()
   const filter = readOrderFilter(parseQueryParams(ctx))
   const t = translatorFor(ctx)
-  async function* rows(arranged: OrderTable[] | null): AsyncGenerator<WrittenCell[], undefined> {
+  async function* rows(arranged: OrderTable[] | null): AsyncGenerator<ExportCellValue[], undefined> {
     for await (const batch of arranged
       ? splitRowsIntoBatches(arranged, orderBatchSize)
       : readOrderBatches(db, ability, filter)) {
@@ -163,7 +169,7 @@ async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
       for (const row of batch) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)
     }
   }
-  return arrangeSheet(
+  return buildSortedOrGroupedExport(
     ordersSource(db, ability, filter, t),
     {query: parseQueryParams(ctx), lang: ctx.state.lang},
     (arranged) => ({
@@ -172,12 +178,12 @@ async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
       headings: columns.map((column) => t(`order.${column}`)),
       rows: rows(arranged),
       count: null,
-      eventOf: unitExportEvent('personnel.order.exported', unitId),
+      eventOf: createUnitExportEventBuilder('personnel.order.exported', unitId),
     }),
   )
 }
 
-const cellsOf = (row: OrderTable, people: number, isReinstatement: boolean, t: Translate): WrittenCell[] => [
+const cellsOf = (row: OrderTable, people: number, isReinstatement: boolean, t: Translate): ExportCellValue[] => [
   formatOrderNumber(row),
   row.subject,
   formatOrderKind(row.kind, isReinstatement, t),

@@ -11,7 +11,7 @@ import {
   visible,
 } from '#core'
 import {pluckIds} from '#lib'
-import {plainNumber, searchText} from '#thai'
+import {buildNormalisedSearchText, normaliseIdentifierNumber} from '#thai'
 import type {KeysetCursor} from '../../position/position-list.ts'
 import type {OrderAction, OrderState} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
@@ -31,7 +31,7 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
     )
   if (text === '') return query
   // Treat text without letters as an order number only, because searching people by it would match position numbers.
-  const person = /\p{L}/u.test(text) ? searchText(text) : ''
+  const person = /\p{L}/u.test(text) ? buildNormalisedSearchText(text) : ''
   return query.where((where) => {
     const found: Expression<SqlBool>[] = [
       columnMatchesSearch(where.ref('subject'), text),
@@ -59,7 +59,7 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
 
 /** Matches a part of the number, or number and year as in `12/2570`. */
 function numberCondition(text: string, where: ExpressionBuilder<Database, 'personnelOrder'>): Expression<SqlBool>[] {
-  const written = plainNumber(text)
+  const written = normaliseIdentifierNumber(text)
   const [, number, year] = /^(.+)\/(\d{4})$/.exec(written) ?? []
   if (number === undefined) return [columnMatchesSearch(where.ref('number'), written)]
   return [where.and([where('number', 'in', [number.trim(), written]), where('numberYear', '=', Number(year))])]
@@ -155,7 +155,7 @@ export async function findPendingOrdersByOfficial(
 }
 
 /** The first issued order that states the result of an official's probation. */
-export const firstProbationOrder = (db: Reader, officialId: string) =>
+export const findFirstProbationResultOrder = (db: Reader, officialId: string) =>
   db
     .selectFrom('personnelOrderLine')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
@@ -200,7 +200,7 @@ export async function listAppliedOrderLines(db: Reader, officialIds: string[]) {
   return await lines.where('personnelOrderLine.officialId', 'in', officialIds).execute()
 }
 
-export type AppliedLine = Awaited<ReturnType<typeof listAppliedOrderLines>>[number]
+export type AppliedOrderLine = Awaited<ReturnType<typeof listAppliedOrderLines>>[number]
 
 /** The ids of those orders that are secret. */
 export const filterSecretOrderIds = async (db: Reader, ids: string[]): Promise<Set<string>> => {

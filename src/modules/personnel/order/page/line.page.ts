@@ -11,11 +11,11 @@ import {describeGrantedAuthority} from '../acting/acting.ts'
 import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
 import {describeSalaryDeduction} from '../discipline/index.ts'
 import {isZeroIncreaseLine, parseIncreaseFigures} from '../increase/increase.ts'
-import {formatOrderLineWarning, type LineWarning} from '../line/line.warnings.ts'
+import {formatOrderLineWarning, type OrderLineWarning} from '../line/line.warnings.ts'
 import {orderPath, undoesAnotherOrder} from '../order.ts'
 import {formatNewPosition} from '../paper/paper.text.ts'
 import {formatOrderKind} from '../reinstatement.ts'
-import {renewalText} from '../renewal/renewal.ts'
+import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type DepartmentAffiliation, describeAffiliation} from '../transfer/transfer.ts'
 import type {ValuesBeforeOrder} from '../values-before.store.ts'
@@ -25,7 +25,7 @@ export type OrderLinesData = {
   eve: ValuesBeforeOrder
   reinstatements: ReadonlySet<string>
   directory: UnitDirectory
-  warnings: LineWarning[]
+  warnings: OrderLineWarning[]
   /** The new department details of officials who transfer to another department, by entry id. */
   belongings: ReadonlyMap<string, DepartmentAffiliation>
   /**
@@ -100,7 +100,7 @@ export function buildOrderLineItem(
       read.limits.get(line.id),
       line.action === 'move-out' && line.otherOffice,
       ...describeAffiliation(read.belongings.get(line.id), t),
-      renewalText(line, t),
+      formatRenewalContractNumber(line, t),
       pay,
       seesPay ? describeSalaryDeduction(line, t) : null,
       seesPay && specialPay ? t('order.changeOf.specialPay', {specialPay}) : null,

@@ -3,8 +3,8 @@ import {readJson} from '#lib'
 import {decisionPath, differencesNotice, findLastSignerComment, findVisibleDecision} from '#services/approvals'
 import {listFileViewsForUser} from '#services/files'
 import {loadSignerNotes} from '#services/from-paper'
-import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
-import {formatDay, fullName, type Lang, searchText} from '#thai'
+import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
+import {buildNormalisedSearchText, formatDay, fullName, type Lang} from '#thai'
 import {
   buildPager,
   buildStageProgress,
@@ -18,7 +18,7 @@ import {
 } from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
-import {annexColumns, annexesPath} from '../annex/annex.ts'
+import {annexesPath, getAnnexColumnsForAction} from '../annex/annex.ts'
 import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
 import {validateOrderBeforeIssue} from '../effect/effect.ts'
 import {orderShowsRestrictedPay, redactOrderPreamble} from '../hidden-pay.ts'
@@ -36,19 +36,19 @@ import {
 import {
   formatOrderNumber,
   isDisciplinaryOrderKind,
-  type LineProblem,
+  type OrderLineProblems,
   type OrderState,
   orderLinesPerPage,
   orderPath,
   orderStatusBadge,
   ordersPath,
 } from '../order.ts'
-import {findPendingOrderRequest, isIssuedAsSigned, orderDifferences} from '../proposal.actions.ts'
+import {findPendingOrderRequest, listOrderMismatchesWithRecords, mustIssueOrderAsSigned} from '../proposal.actions.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import {
+  buildSalaryAmendmentNotice,
+  buildSignerChangesNotice,
   findRequestBeforeSignerChanges,
-  roundAmendmentNotice,
-  signerChangesNotice,
 } from '../signer-changes/signer-changes.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadAffiliationsAfterOrder} from '../transfer/transfer.store.ts'
@@ -88,7 +88,7 @@ type OrderPageData = OrderLinesData & {
    * The ID of the approval request that holds the order's text from before the signer's handwritten changes, or null.
    */
   changedRequestId: string | null
-  problems: LineProblem[]
+  problems: OrderLineProblems[]
   /** The reason why the order was returned or rejected, if the user may read its approval request. */
   remarks: string | null
   original: OrderTable | undefined
@@ -147,7 +147,7 @@ function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: Lang) {
     scan,
     hasScans: files.length > 0 || scan !== null,
     panels,
-    ...historyModel(history),
+    ...toHistoryViewModel(history),
   }
 }
 
@@ -272,7 +272,7 @@ export async function loadOrderPage(
   const params = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
   const lines = await listOrderLinesPage(db, order.id, {
     ...params,
-    text: searchText(params.q),
+    text: buildNormalisedSearchText(params.q),
     limit: orderLinesPerPage + 1,
   })
   const problems = await problemsNow(deps, order)
@@ -313,8 +313,8 @@ export async function loadOrderPage(
   return {
     ...orderPage(read, caller, lang),
     differences: await buildOrderDifferencesNotice(deps, caller, order, lang),
-    roundAmendment: await roundAmendmentNotice(deps, ability, order, translator(lang)),
-    signerChanges: await signerChangesNotice(db, order, translator(lang)),
+    roundAmendment: await buildSalaryAmendmentNotice(deps, ability, order, translator(lang)),
+    signerChanges: await buildSignerChangesNotice(db, order, translator(lang)),
   }
 }
 
@@ -322,9 +322,9 @@ export async function loadOrderPage(
  * Builds the notice that an order no longer matches the current records. It is shown only to users who draft orders.
  */
 export async function buildOrderDifferencesNotice(deps: Deps, {ability}: Caller, order: OrderTable, lang: Lang) {
-  const found = canDraftOrders(ability, order.unitId) ? await orderDifferences(deps, deps.db, order) : []
+  const found = canDraftOrders(ability, order.unitId) ? await listOrderMismatchesWithRecords(deps, deps.db, order) : []
   const showsItems = found.length > 0 && !(await orderShowsRestrictedPay(deps, ability, order.id))
-  const state = (await isIssuedAsSigned(deps.db, order)) ? 'signed' : 'unsigned'
+  const state = (await mustIssueOrderAsSigned(deps.db, order)) ? 'signed' : 'unsigned'
   const action = state === 'signed' ? null : `${orderPath(order.id)}/update`
   return differencesNotice(found, {state, showsItems, action, version: order.version}, translator(lang))
 }
@@ -344,14 +344,14 @@ async function loadRejectionRemarks(
 /** Whether people can be added to this order from a workbook. */
 async function acceptsAnnex(db: Reader, order: OrderTable): Promise<boolean> {
   const action = await resolveOrderAction(db, order)
-  return action !== null && annexColumns(action) !== null
+  return action !== null && getAnnexColumnsForAction(action) !== null
 }
 
 /**
  * Lists a draft order's current validation problems or, for an issued order, the problems that prevented it from being
  * applied on its effective date.
  */
-async function problemsNow({db}: Deps, order: OrderTable): Promise<LineProblem[]> {
+async function problemsNow({db}: Deps, order: OrderTable): Promise<OrderLineProblems[]> {
   if (order.state === 'draft') return validateOrderBeforeIssue(db, order)
   return order.heldUp === null ? [] : readJson(order.heldUp)
 }

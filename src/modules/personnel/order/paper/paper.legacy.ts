@@ -7,7 +7,7 @@ import {formatPositionName} from '../../official/official.ts'
 import {describeGrantedAuthority} from '../acting/acting.ts'
 import {formatOrderNumber} from '../order.ts'
 import {formatOrderKind} from '../reinstatement.ts'
-import {renewalText} from '../renewal/renewal.ts'
+import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import type {PrintedOrderPerson} from './paper.people.ts'
 import {formatNewPosition, joinOrderPhrases} from './paper.text.ts'
@@ -22,7 +22,7 @@ function newPlace({line, posting, newUnit}: PrintedOrderPerson) {
   const {untilOn, details} = line
   const unit = line.action === 'move-out' ? (line.otherOffice ?? '') : newUnit
   const power = details === null ? null : describeGrantedAuthority(line, unit, t)
-  const contract = details === null ? null : renewalText(line, t)
+  const contract = details === null ? null : formatRenewalContractNumber(line, t)
   return {
     post: joinOrderPhrases(formatNewPosition(line, posting), power),
     number: line.toPositionNumber ?? '',

@@ -1,9 +1,9 @@
 // The memorandum that submits an order for approval, and its two older formats, which open requests may still use.
 import {translator} from '#core'
 import {type DocumentBlock, type DocumentBody, headingBlock, textBlock} from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {formatDay} from '#thai'
-import {frozenLineTerms} from '../line-terms.ts'
+import {readSubmittedOrderLineTerms} from '../line-terms.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {joinOrderPhrases} from './paper.text.ts'
 import {formatCitedAuthority, formatOrderPreamble} from './paper.wording.ts'
@@ -36,10 +36,10 @@ export function buildOrderMemoBody(
   {kind, table, count, warned, undone}: Facts,
 ) {
   const conditions = lines.flatMap((line) => {
-    const terms = frozenLineTerms(line)
+    const terms = readSubmittedOrderLineTerms(line)
     return terms.conditions ? textBlock(`ลำดับที่ ${line.place} ${terms.conditions}`) : []
   })
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: 'order-request',
     unitId: order.unitId,
     shipped: defaultWording,

@@ -6,31 +6,35 @@ import {findOfficeHolderOn, listRecordDecisions} from '#services/approvals'
 import {
   applyWording,
   type BuiltDocument,
-  type DocumentSheet,
   type DocumentTemplate,
+  type DocumentViewAndModel,
   findSignedOriginal,
   listDocumentEditions,
+  loadBodyWithCustomWording,
   markWithheld,
   type NamedEntity,
   type RequireAuthor,
   redactModelPassages,
-  rewordedBody,
   toDocumentView,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import type {Day} from '#thai'
 import {listFilesMergedInto} from '../../duplicate/duplicate.store.ts'
 import {loadOfficialNamesOnDate} from '../../official/moment/moment.names.ts'
-import {officialNames} from '../../official/official-records.store.ts'
-import {readableNationalId} from '../../official/official-row.ts'
+import {loadOfficialNames} from '../../official/official-records.store.ts'
+import {tryDecryptNationalId} from '../../official/official-row.ts'
 import {documentBodyToParagraphs} from '../../paragraphs.ts'
 import type {PostingColumns} from '../../tables.ts'
-import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {listFolderOrders} from '../folder.store.ts'
-import {buildIncreaseOrderContent, nationalIdPassage, totalsPassage} from '../increase/increase.paper.ts'
+import {loadUnitLetterheads} from '../../unit/unit-directory.ts'
+import {listOrdersSharingApproval} from '../folder.store.ts'
+import {
+  buildIncreaseOrderContent,
+  nationalIdPlaceholderKey,
+  salaryTotalsRedactionKey,
+} from '../increase/increase.paper.ts'
 import {parseIncreaseTerms} from '../increase/increase.ts'
 import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
-import {currentLineTerms, frozenLineTerms} from '../line-terms.ts'
+import {buildCurrentOrderLineTerms, readSubmittedOrderLineTerms} from '../line-terms.ts'
 import {listOrderLines, officialsByIds, orderById, orders} from '../order.store.ts'
 import {isDisciplinaryOrderKind, orderKinds, orderPath} from '../order.ts'
 import {listOrderOfficialIds, listOrderPayAmounts} from '../pay-amounts.ts'
@@ -39,8 +43,8 @@ import type {OrderTable} from '../tables.ts'
 import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
 import {buildLegacyOrderText} from './paper.legacy.ts'
 import {buildPrintedAnnexRow, type PrintedOrderPerson} from './paper.people.ts'
-import {orderFrame} from './paper.text.ts'
-import {orderBody} from './paper.wording.ts'
+import {buildOrderHeadAndSignature} from './paper.text.ts'
+import {buildPrintedOrderBody} from './paper.wording.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
@@ -59,7 +63,7 @@ async function loadOrderOfficials(db: Reader, order: OrderTable) {
 
 /**
  * Returns a test of whether the user may see a withheld pay passage of an order. A passage's key is the official's id,
- * or `totalsPassage`.
+ * or `salaryTotalsRedactionKey`.
  */
 export async function loadOrderPayVisibility(
   db: Reader,
@@ -68,7 +72,7 @@ export async function loadOrderPayVisibility(
 ): Promise<(what: string) => boolean> {
   const people = await loadOrderOfficials(db, order)
   const seen = new Set([...people].flatMap(([id, row]) => (can(ability, 'read', 'Official', row, 'salary') ? id : [])))
-  return (what) => (what === totalsPassage ? seen.size === people.size : seen.has(what))
+  return (what) => (what === salaryTotalsRedactionKey ? seen.size === people.size : seen.has(what))
 }
 
 /**
@@ -78,7 +82,9 @@ export async function loadOrderPayVisibility(
 export async function revealOrderNationalIds({db, keys}: Deps, order: OrderTable, {ability, actor}: Caller) {
   if (order.salaryRoundId === null || actor.token) return {}
   const seen = [...(await loadOrderOfficials(db, order))].filter(([, row]) => can(ability, 'reveal', 'Official', row))
-  return Object.fromEntries(seen.map(([id, row]) => [nationalIdPassage(id), readableNationalId(keys, row) ?? '-']))
+  return Object.fromEntries(
+    seen.map(([id, row]) => [nationalIdPlaceholderKey(id), tryDecryptNationalId(keys, row) ?? '-']),
+  )
 }
 
 export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
@@ -90,7 +96,7 @@ export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
     href: `${orderPath(id)}/print`,
     stage: order.state === 'draft' ? 'draft' : 'frozen',
     // Neither the body nor the copy that is signed has national ids.
-    may: (passage) => seesPay(passage.replace(nationalIdPassage(''), '')),
+    may: (passage) => seesPay(passage.replace(nationalIdPlaceholderKey(''), '')),
   }
 }
 
@@ -98,7 +104,7 @@ export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
  * Finds the approval request that holds a submitted order's text, or null for a draft. `isLegacy` is true if the
  * request was made by a release in which the wording could not be edited.
  */
-export async function findFrozenOrderRequest(db: Reader, {id, folderId, state}: OrderTable) {
+export async function findSubmittedOrderRequest(db: Reader, {id, folderId, state}: OrderTable) {
   const [request] =
     state === 'draft' || state === 'discarded' ? [] : await listRecordDecisions(db, 'Order', folderId ?? id)
   if (!request) return null
@@ -124,7 +130,7 @@ export const orderDocumentTemplate: DocumentTemplate = {
 /** Whether handwritten changes are recorded for any of the orders that were proposed with this one. */
 export async function isOrderChangedBySigner(db: Reader, id: string): Promise<boolean> {
   const first = await orderById(db, id)
-  for (const order of first ? await listFolderOrders(db, first) : [])
+  for (const order of first ? await listOrdersSharingApproval(db, first) : [])
     for (const edition of await listDocumentEditions(db, orderDocumentTemplate.name, order.id))
       if ((await findSignedOriginal(db, edition.id))?.signerChanges) return true
   return false
@@ -134,11 +140,11 @@ export async function isOrderChangedBySigner(db: Reader, id: string): Promise<bo
  * Builds an extra printed page with the warnings that have arisen since the order was submitted for approval, if there
  * are any.
  */
-async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Promise<DocumentSheet[]> {
+async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Promise<DocumentViewAndModel[]> {
   if (order.terms) return []
-  const printed = (await findFrozenOrderRequest(db, order))?.warnings.split('\n') ?? []
+  const printed = (await findSubmittedOrderRequest(db, order))?.warnings.split('\n') ?? []
   const found = await listOrderLineWarnings(db, order, await listOrderLines(db, order.id))
-  const names = await officialNames(
+  const names = await loadOfficialNames(
     db,
     found.map(({officialId}) => officialId),
   )
@@ -166,7 +172,7 @@ export async function buildOrderSigningCopies(db: Reader, id: string, signature:
   if (!first) return null
   const [name = '', ...post] = signature
   const sheets = await laterWarnings(db, first, caller)
-  for (const order of await listFolderOrders(db, first)) {
+  for (const order of await listOrdersSharingApproval(db, first)) {
     const drawn = await drawOrder(db, {...order, signedByName: name.slice(1, -1), signedByPost: post.join(' ')})
     const {model} = await applyWording(db, orderDocumentTemplate.name, order.id, drawn)
     // Omit national IDs from the copy for signature, because the people who forward it, sign it or read its scan may
@@ -186,10 +192,13 @@ export async function buildOrderSigningCopies(db: Reader, id: string, signature:
  */
 export async function loadSubmittedOrderText(db: Reader, order: OrderTable): Promise<string[]> {
   if (order.state !== 'proposed') return []
-  const {document, wording} = orderBody(order, await readContent(db, order))
-  const reworded = await rewordedBody(db, wording, order.id)
+  const {document, wording} = buildPrintedOrderBody(order, await readContent(db, order))
+  const reworded = await loadBodyWithCustomWording(db, wording, order.id)
   if (order.salaryRoundId && !reworded && !order.preamble) return []
-  return redactModelPassages(documentBodyToParagraphs(reworded ?? document), (passage) => passage !== totalsPassage)
+  return redactModelPassages(
+    documentBodyToParagraphs(reworded ?? document),
+    (passage) => passage !== salaryTotalsRedactionKey,
+  )
 }
 
 /**
@@ -201,16 +210,16 @@ type RenderOptions = {deps?: Deps; on?: Day | undefined}
 async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOptions = {}) {
   const lines = await listOrderLines(db, order.id)
   const ids = lines.map(({officialId}) => officialId)
-  const names = on === undefined ? await officialNames(db, ids) : await loadOfficialNamesOnDate(db, ids, on)
+  const names = on === undefined ? await loadOfficialNames(db, ids) : await loadOfficialNamesOnDate(db, ids, on)
   const files = await officialsByIds(db, ids)
   const {postings, salaries} = await loadPrintedValuesBeforeOrder(db, lines, order)
   const unitIds = new Set([
     ...lines.flatMap(({toUnitId}) => toUnitId ?? []),
     ...[...postings.values()].map(({unitId}) => String(unitId)),
   ])
-  const units = await unitLetterheads(db, [...unitIds], on)
+  const units = await loadUnitLetterheads(db, [...unitIds], on)
   const isDraft = order.state === 'draft' || order.state === 'discarded'
-  const terms = deps && isDraft ? await currentLineTerms(deps, db, order, lines) : null
+  const terms = deps && isDraft ? await buildCurrentOrderLineTerms(deps, db, order, lines) : null
   const reinstated = await findReinstatementIds(db, [order])
   const people = lines.map((line): PrintedOrderPerson => {
     const posting = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
@@ -222,7 +231,7 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOpti
       salary: salaries.get(line.officialId)?.salary,
       oldUnit: units.get(posting.unitId ?? '') ?? '',
       newUnit: units.get(line.toUnitId ?? '') ?? '',
-      terms: terms?.get(line.id) ?? frozenLineTerms(line),
+      terms: terms?.get(line.id) ?? readSubmittedOrderLineTerms(line),
       isReinstated: reinstated.has(line.id),
     }
   })
@@ -246,19 +255,19 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOpti
 
 async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions = {}): Promise<BuiltDocument> {
   const {figures, named, ...content} = await readContent(db, order, drawing)
-  const request = await findFrozenOrderRequest(db, order)
+  const request = await findSubmittedOrderRequest(db, order)
   const common = {...figures, hasNationalIds: figures.increases.length > 0}
   if (request ? request.isLegacy : drawing.on !== undefined) {
     const {rows, ...sentences} = buildLegacyOrderText(order, content)
-    const frame = orderFrame(order, rows, {isLegacy: true})
+    const frame = buildOrderHeadAndSignature(order, rows, {isLegacy: true})
     const model = {...frame, ...common, ...sentences, document: null, secrecy: null, postLines: [frame.post]}
     return {model, named}
   }
-  const {document, wording} = orderBody(order, content, request?.orderText)
-  const frame = orderFrame(order, content.people.map(buildPrintedAnnexRow))
+  const {document, wording} = buildPrintedOrderBody(order, content, request?.orderText)
+  const frame = buildOrderHeadAndSignature(order, content.people.map(buildPrintedAnnexRow))
   // API clients read the order's body from `opening`, `also` and `from`.
   const [opening = '', ...rest] = documentBodyToParagraphs(
-    (await rewordedBody(db, wording, order.id, {requestId: request?.id})) ?? document,
+    (await loadBodyWithCustomWording(db, wording, order.id, {requestId: request?.id})) ?? document,
   )
   const model = {
     ...frame,

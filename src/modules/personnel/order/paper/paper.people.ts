@@ -3,13 +3,13 @@ import {markWithheld} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {civilServant, formatPositionName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
-import type {LineTerms} from '../line-terms.ts'
+import type {OrderLineTerms} from '../line-terms.ts'
 import {
   appointmentOrderActions,
-  crossesProvince,
   grantsMandate,
+  isCrossProvinceMove,
   isDepartureAction,
-  listDatedKindsWritten,
+  listHistoriesChangedByOrderLine,
 } from '../order.ts'
 import {parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
@@ -27,7 +27,7 @@ export type PrintedOrderPerson = {
   salary: unknown
   oldUnit: string
   newUnit: string
-  terms: LineTerms
+  terms: OrderLineTerms
   isReinstated: boolean
 }
 
@@ -81,7 +81,7 @@ function conditions(person: PrintedOrderPerson): string {
   return joinOrderPhrases(
     terms.conditions,
     prefixed('ตามสัญญาเลขที่ ', parseRenewalDetails(line)?.contractNumber),
-    listDatedKindsWritten(line).includes('salary') ? `ให้ได้รับ${payText(person, line.toSalary)}` : null,
+    listHistoriesChangedByOrderLine(line).includes('salary') ? `ให้ได้รับ${payText(person, line.toSalary)}` : null,
   )
 }
 
@@ -89,12 +89,12 @@ function conditions(person: PrintedOrderPerson): string {
  * Returns the Thai verb for a move: โอน (transfer) if the entry names a receiving department, and otherwise ย้าย
  * (reassign).
  */
-export const moveVerb = ({action, toDepartment}: OrderLineTable): string =>
+export const getThaiMoveVerb = ({action, toDepartment}: OrderLineTable): string =>
   `${action === 'move-in' ? 'รับ' : ''}${toDepartment === null ? 'ย้าย' : 'โอน'}`
 
 function verbOf(person: PrintedOrderPerson): string {
   const {line, salary, isReinstated} = person
-  if (crossesProvince(line.action)) return moveVerb(line)
+  if (isCrossProvinceMove(line.action)) return getThaiMoveVerb(line)
   if (line.action === 'instate') return isReinstated ? 'กลับเข้ารับราชการ' : 'เข้ารับราชการ'
   return `${(line.toSalary ?? 0) > Number(salary ?? 0) ? 'เลื่อน' : 'ปรับ'}${payWord(person)}`
 }

@@ -5,7 +5,7 @@ import {forbidden} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  createNameFreezer,
+  createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
   headingBlock,
@@ -14,33 +14,33 @@ import {
 } from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import {formatPositionName} from '../../official/official.ts'
-import {officialNames} from '../../official/official-records.store.ts'
+import {loadOfficialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
-import {unitLetterheads} from '../../unit/unit-directory.ts'
+import {loadUnitLetterheads} from '../../unit/unit-directory.ts'
 import {describeGrantedAuthority, parseGrantedAuthority} from '../acting/acting.ts'
 import {listOrderRequestUnitIds} from '../concerned-units.store.ts'
-import {listFolderOrders} from '../folder.store.ts'
-import {memoWithoutPay, orderShowsRestrictedPay} from '../hidden-pay.ts'
-import {buildSalaryFolderMemo} from '../increase/increase.proposal.ts'
+import {listOrdersSharingApproval} from '../folder.store.ts'
+import {orderShowsRestrictedPay, redactPayInOrderMemo} from '../hidden-pay.ts'
+import {buildSalaryOrdersApprovalMemo} from '../increase/increase.proposal.ts'
 import {isZeroIncreaseLine, parseIncreaseFigures} from '../increase/increase.ts'
 import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
 import {listOrderLines, orderById} from '../order.store.ts'
-import {crossesProvince, formatOrderNumber, orderPath} from '../order.ts'
+import {formatOrderNumber, isCrossProvinceMove, orderPath} from '../order.ts'
 import {listOutdatedOrderReasons, recordOrderDecision, reopenOrder, resubmitOrder} from '../proposal.actions.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
-import {renewalText} from '../renewal/renewal.ts'
-import {loadOrderStake} from '../signer.actions.ts'
+import {formatRenewalContractNumber} from '../renewal/renewal.ts'
+import {loadOrderInterestedParties} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadValuesBeforeOrder} from '../values-before.store.ts'
 import {buildLegacyOrderMemo, buildOrderMemoBody, buildPlainOrderRequest} from './paper.memo.ts'
 import {
   buildOrderSigningCopies,
-  findFrozenOrderRequest,
+  findSubmittedOrderRequest,
   isOrderChangedBySigner,
   loadSubmittedOrderText,
   requireOrderAuthor,
 } from './paper.page.ts'
-import {moveVerb} from './paper.people.ts'
+import {getThaiMoveVerb} from './paper.people.ts'
 import {formatNewPosition, joinOrderPhrases} from './paper.text.ts'
 
 export const orderApproval: ApprovalKind = {
@@ -68,13 +68,13 @@ export const orderApproval: ApprovalKind = {
   },
   outdated: listOutdatedOrderReasons,
   proposeAnew: resubmitOrder,
-  stake: loadOrderStake,
+  stake: loadOrderInterestedParties,
   concernedUnits: listOrderRequestUnitIds,
   async parents(db, id) {
     const roundId = (await orderById(db, id))?.salaryRoundId
     return roundId ? [{subject: 'SalaryRound', id: roundId}] : []
   },
-  redacted: memoWithoutPay,
+  redacted: redactPayInOrderMemo,
   isChangedBySigner: isOrderChangedBySigner,
   toSign: buildOrderSigningCopies,
   doubt: summariseWarnings,
@@ -97,7 +97,7 @@ async function summariseWarnings(db: Reader, id: string, t: Translate): Promise<
   const isLimited = lines
     .map(parseGrantedAuthority)
     .some((power) => power && (power.matters[0] || power.agencies[0] || power.limit !== null))
-  const omitsLimits = isLimited && (await findFrozenOrderRequest(db, order))?.isLegacy
+  const omitsLimits = isLimited && (await findSubmittedOrderRequest(db, order))?.isLegacy
   return (
     joinOrderPhrases(
       count > 0 ? t('order.warnings', {count}) : null,
@@ -107,7 +107,7 @@ async function summariseWarnings(db: Reader, id: string, t: Translate): Promise<
 }
 
 type FrozenNames = ApprovalRequest['names']
-type FreezeText = ReturnType<typeof createNameFreezer>['say']
+type FreezeText = ReturnType<typeof createSubmittedNameLookup>['say']
 
 const isEditable = (frozen: FrozenNames): boolean => frozen === undefined || 'orderText' in frozen
 
@@ -137,12 +137,12 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   if (order.terms) return drawFolder(db, order, frozen)
   const lines = await listOrderLines(db, id)
   const ids = lines.map(({officialId}) => officialId)
-  const people = await officialNames(db, ids)
+  const people = await loadOfficialNames(db, ids)
   const {postings, salaries} = await loadValuesBeforeOrder(db, lines, order)
   const oldOf = ({officialId}: OrderLineTable) => (postings.get(officialId) ?? {}) as Partial<PostingColumns>
   const unitIds = [order.unitId, ...lines.flatMap((line) => [line.toUnitId ?? [], oldOf(line).unitId ?? []].flat())]
-  const units = await unitLetterheads(db, [...new Set(unitIds)])
-  const {say, usedNames} = createNameFreezer(frozen)
+  const units = await loadUnitLetterheads(db, [...new Set(unitIds)])
+  const {say, usedNames} = createSubmittedNameLookup(frozen)
   const unitOf = (unitId: string | null) => (unitId === null ? '' : say(unitId, units.get(unitId) ?? ''))
   const nameOf = (officialId: string) => say(officialId, people.get(officialId) ?? '')
   const warningsNow = (await listOrderLineWarnings(db, order, lines)).map((each) =>
@@ -161,9 +161,9 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     ? (frozen.reinstatements ?? '')
     : [...(await findReinstatementIds(db, [order]))].join(' ')
   if (reinstatements !== '') say('reinstatements', reinstatements)
-  const isMove = isEditable(frozen) && lines.some(({action}) => crossesProvince(action))
+  const isMove = isEditable(frozen) && lines.some(({action}) => isCrossProvinceMove(action))
   const moveText = (some: OrderLineTable[]) =>
-    `${[...new Set(some.map(moveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
+    `${[...new Set(some.map(getThaiMoveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
   const kind = isMove ? moveText(lines) : formatOrderKind(order.kind, reinstatements.includes(id), t)
   const notRaised =
     (frozen ? 'notRaised' in frozen : lines.some(isZeroIncreaseLine)) && say('notRaised', t('order.notRaised'))
@@ -209,9 +209,9 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
 }
 
 async function drawFolder(db: Reader, order: OrderTable, frozen: ApprovalRequest['names']): Promise<ApprovalRequest> {
-  const {say, usedNames} = createNameFreezer(frozen)
-  const folder = await listFolderOrders(db, order)
-  const {annexes, ...memo} = await buildSalaryFolderMemo(db, folder, say)
+  const {say, usedNames} = createSubmittedNameLookup(frozen)
+  const folder = await listOrdersSharingApproval(db, order)
+  const {annexes, ...memo} = await buildSalaryOrdersApprovalMemo(db, folder, say)
   const attached = [...(await attachedText(db, folder, frozen, say)), ...annexes]
   return {
     ...memo,
@@ -246,7 +246,7 @@ function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: st
     formatNewPosition(line, old),
     formatPositionNumber(toPositionNumber),
     describeGrantedAuthority(line, unit, t) ?? unit,
-    renewalText(line, t),
+    formatRenewalContractNumber(line, t),
     toSalary === null ? '' : `เงินเดือน ${formatBaht(toSalary)} บาท`,
     specialPay ? t('order.changeOf.specialPay', {specialPay}) : '',
     untilOn === null ? '' : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,

@@ -3,7 +3,7 @@
 import {formatDay} from '#thai'
 import {formatPositionName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
-import {datedKindsByAction, orderPath} from '../order.ts'
+import {historiesChangedByOrderAction, orderPath} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 export const orderBlankDots = '................'
@@ -17,7 +17,7 @@ export function formatNewPosition(line: OrderLineTable, {positionType = null, po
   const {action, toPositionTitle, toPositionType, toPositionLevel} = line
   const isNamed = toPositionTitle !== null || toPositionType !== null
   const keepsLevel = isNamed && toPositionLevel === null && (toPositionType ?? positionType) === positionType
-  return keepsLevel && action !== 'second' && datedKindsByAction[action].includes('posting')
+  return keepsLevel && action !== 'second' && historiesChangedByOrderAction[action].includes('posting')
     ? formatPositionName({positionTitle: toPositionTitle, positionType, positionLevel})
     : formatPositionName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
 }
@@ -28,7 +28,7 @@ type AnnexRow = {place: string; name: string; was: string; becomes: string}
  * Builds the heading, signature block and annex title of a printed order. `isLegacy` keeps the spaces that earlier
  * releases printed around the slash in the number.
  */
-export function orderFrame(order: OrderTable, items: AnnexRow[], {isLegacy = false} = {}) {
+export function buildOrderHeadAndSignature(order: OrderTable, items: AnnexRow[], {isLegacy = false} = {}) {
   const {issuer, number, numberYear, subject, orderedOn} = order
   const slash = isLegacy || number === null ? ' / ' : '/'
   const written = `ที่ ${number ?? orderBlankDots}${slash}${numberYear ?? orderBlankDots}`

@@ -1,5 +1,5 @@
 // The default wording of each type of order: reason, legal authority, operative sentence and effective date.
-import {createAmountWithholder, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, createRestrictedAmountMarker} from '#services/documents'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {salaryOrderWordingKey} from '../increase/increase.ts'
 import {formatOrderNumber, type orderActions} from '../order.ts'
@@ -107,7 +107,7 @@ const remedy = 'หากไม่เห็นด้วยกับคำสั�
  * Builds the body of a printed order. `frozenText` is its text in the approval request: an order submitted without the
  * notice of legal remedies stays without it.
  */
-export function orderBody(order: OrderTable, content: PrintedOrderContent, frozenText?: string) {
+export function buildPrintedOrderBody(order: OrderTable, content: PrintedOrderContent, frozenText?: string) {
   const {issuer, cites, resolutionCited, preamble} = order
   const {people, original, roundResult, privateAmounts} = content
   const {variant, command} = commandOf(order, content)
@@ -119,13 +119,13 @@ export function orderBody(order: OrderTable, content: PrintedOrderContent, froze
   const used = (facts: Record<string, string>) =>
     Object.fromEntries(Object.entries(facts).filter(([name]) => command.includes(`{${name}}`)))
   const hasRemedy = variant.endsWith('probation-failed') && (frozenText?.includes(remedy) ?? true)
-  return shippedBody({
+  return buildBodyFromStandardWording({
     kind: `order-${variant}`,
     unitId: order.unitId,
     shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}${hasRemedy ? `\n${remedy}` : ''}`,
     privateAmounts,
     required: {
-      เหตุที่ออกคำสั่ง: createAmountWithholder(privateAmounts)(formatOrderPreamble(order)),
+      เหตุที่ออกคำสั่ง: createRestrictedAmountMarker(privateAmounts)(formatOrderPreamble(order)),
       อำนาจที่อ้าง: power,
       ...used({...ofPeople, คำสั่งเดิม: original ? citation(original) : '', ผลการพิจารณา: roundResult ?? ''}),
       วันที่มีผล: periodText(order, people),

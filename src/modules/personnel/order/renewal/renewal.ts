@@ -8,7 +8,7 @@ import type {Input} from '#web'
 import type {PersonnelEntry} from '../../entry/entry.ts'
 import {maxEntryYearsAhead} from '../../entry/entry-input.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import type {renewalFields} from '../line/line.fields.ts'
+import type {contractRenewalLineFields} from '../line/line.fields.ts'
 import {blankOrderLine, type NewOrderLine} from '../line/line.ts'
 import type {OrderLineTable} from '../tables.ts'
 
@@ -18,7 +18,7 @@ export const contractStaffCategory = 'พนักงานราชการ'
 /** What a renewal needs besides the official and the last day. */
 type Renewal = {contractNumber: string | null}
 
-type RenewalLine = Input<typeof renewalFields>
+type RenewalLine = Input<typeof contractRenewalLineFields>
 
 /** Converts the input of the renewal form to an ordinary order entry, with the contract number in `details`. */
 export const buildRenewalOrderLine = ({
@@ -35,7 +35,10 @@ export const parseRenewalDetails = ({action, details}: Pick<OrderLineTable, 'act
   action !== 'renew' || details === null ? null : readJson<Renewal>(details)
 
 /** Formats the new contract number of a renewal entry, or returns null if there is none. */
-export function renewalText(line: Pick<OrderLineTable, 'action' | 'details'>, t: Translate): string | null {
+export function formatRenewalContractNumber(
+  line: Pick<OrderLineTable, 'action' | 'details'>,
+  t: Translate,
+): string | null {
   const number = parseRenewalDetails(line)?.contractNumber ?? null
   return number === null ? null : t('order.renewal.contract', {number})
 }

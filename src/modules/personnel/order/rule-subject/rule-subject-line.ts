@@ -7,7 +7,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 /** What the file says about the day before the order takes effect; null where it is unknown. */
 type Before = {positionType: string | null; positionLevel: string | null; hadLeft: boolean}
 
-export type RuleSubjectLine = Pick<
+export type OrderLineRuleInput = Pick<
   OrderLineTable,
   | 'action'
   | 'toPositionType'
@@ -31,7 +31,7 @@ const omitUnknownFacts = (facts: Facts): Facts =>
 
 const toBoolean = (stored: number | null): boolean | null => (stored === null ? null : stored === 1)
 
-export function buildAppointmentFacts(line: RuleSubjectLine): Facts {
+export function buildAppointmentFacts(line: OrderLineRuleInput): Facts {
   const {action, before, personnelType, orderedBy, delegationCited, consent, administration} = line
   const positionType = line.toPositionType ?? before.positionType
   const staysInType = positionType === before.positionType
@@ -59,7 +59,7 @@ type Ranks = {fromLevelRank: number | null; toLevelRank: number | null}
  * type; across types, HR states whether the new level is lower, which is encoded as ranks 2 and 1. A new recruit's old
  * rank is 0.
  */
-function ranksOf({action, before, lowerLevel}: RuleSubjectLine, type: string | null, level: string | null): Ranks {
+function ranksOf({action, before, lowerLevel}: OrderLineRuleInput, type: string | null, level: string | null): Ranks {
   const toLevelRank = rankOf(type, level)
   if (action === 'instate' && !before.hadLeft) return {fromLevelRank: 0, toLevelRank: toLevelRank ?? 0}
   if (lowerLevel !== null) return {fromLevelRank: 1 + lowerLevel, toLevelRank: 1}
@@ -79,7 +79,7 @@ export const buildResignationFacts = ({
   submittedOn,
   heldDays,
   politicalOrElection,
-}: RuleSubjectLine): Facts =>
+}: OrderLineRuleInput): Facts =>
   omitUnknownFacts({
     personnelType,
     effectiveOn,

@@ -1,5 +1,5 @@
 import {can, type Reader, rowById} from '#core'
-import type {ResolvingForm, ResolvingFormContext, RuleSubject} from '#core/rules'
+import type {FormToFixBreach, FormToFixBreachContext, RuleSubject} from '#core/rules'
 import {decisionPath, findOpenDecision, findSignatureForm} from '#services/approvals'
 import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
 import {orderLinePath, orderPath} from '../order.ts'
@@ -36,7 +36,7 @@ async function formPath(db: Reader, order: OrderTable, lineId: string, fact: str
  * Finds the form on which a compliance result about an order entry can be resolved. Users may not change an entry about
  * themselves.
  */
-export const findOrderLineResolutionForm: RuleSubject['mend'] = async (id, fact, {deps, caller: {ability, actor}}) => {
+export const findFormToFixOrderLineBreach: RuleSubject['mend'] = async (id, fact, {deps, caller: {ability, actor}}) => {
   const order = await findOrderByLineId(deps.db, id)
   if (!order) return {href: orderLinePath(id), isAllowed: false}
   const isAllowed = can(ability, 'correct', 'OrderLine', order) && order.officialId !== actor.officialId
@@ -45,7 +45,7 @@ export const findOrderLineResolutionForm: RuleSubject['mend'] = async (id, fact,
 }
 
 /** Finds the next form on the way to issuing an order. Orders that were proposed together share one request. */
-export async function findNextOrderIssuingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findNextOrderIssuingForm(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {state, folderId} = (await rowById(context.deps.db, 'personnelOrder', id)) ?? {}
   if (state === 'draft') return `${orderPath(id)}/proposal`
   if (state === 'proposed') return findSignatureForm('Order', folderId ?? id, context)

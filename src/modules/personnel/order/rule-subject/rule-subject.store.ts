@@ -16,10 +16,10 @@ import type {Day} from '#thai'
 import {leftService} from '../../official/official-status.ts'
 import {activeOrderStates, appointmentOrderActions, type OrderAction, resignationOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import type {RuleSubjectLine} from './rule-subject-line.ts'
+import type {OrderLineRuleInput} from './rule-subject-line.ts'
 
 /** An order entry as the rules read it, with the id, unit and official's name that identify it in a list. */
-export type OrderLineForRules = RuleSubjectLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
+export type OrderLineForRules = OrderLineRuleInput & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
 type Person = {title: string; firstName: string; surname: string}
 
 const selectLinesByAction = (db: Reader, actions: readonly OrderAction[]) =>
@@ -179,7 +179,7 @@ const maxFilesToRecheck = 500
  * Creates a function that lists the entries to recheck after an order or personnel file changes. A corrected file may
  * alter an official's previous level.
  */
-export const orderLinesToRecheck =
+export const createOrderLineRecheckFinder =
   (actions: readonly OrderAction[]) =>
   async (db: Reader, events: readonly RecordedEvent[]): Promise<string[]> => {
     const about = (wanted: string, type = '') => [

@@ -4,15 +4,15 @@ import {formatDay, fullName} from '#thai'
 import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
 import {appointmentOrderActions, type OrderAction, orderAuthorities, resignationOrderActions} from '../order.ts'
 import {formatOrderKind} from '../reinstatement.ts'
-import {findOrderLineResolutionForm} from './rule-subject.forms.ts'
+import {findFormToFixOrderLineBreach} from './rule-subject.forms.ts'
 import {
+  createOrderLineRecheckFinder,
   listUndoneOrderLines,
   loadOrderLinesForRuleCheck,
   type OrderLineForRules,
-  orderLinesToRecheck,
   selectRuleCheckedLineIds,
 } from './rule-subject.store.ts'
-import {buildAppointmentFacts, buildResignationFacts, type RuleSubjectLine} from './rule-subject-line.ts'
+import {buildAppointmentFacts, buildResignationFacts, type OrderLineRuleInput} from './rule-subject-line.ts'
 
 /** What an order does with somebody's post. `reinstate` appoints somebody who had left the service. */
 const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
@@ -81,7 +81,7 @@ const labelOf = (line: OrderLineForRules): string =>
 const lineRuleSubject = (
   subject: Subject,
   actions: readonly OrderAction[],
-  factsOf: (line: RuleSubjectLine) => Facts,
+  factsOf: (line: OrderLineRuleInput) => Facts,
 ): RuleSubject => ({
   subject,
   record: 'OrderLine',
@@ -91,10 +91,10 @@ const lineRuleSubject = (
     return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
   },
   turningDays: (db, after) => listUndoneOrderLines(db, actions, after),
-  mend: findOrderLineResolutionForm,
+  mend: findFormToFixOrderLineBreach,
   within: (db, {subject: page, id}) =>
     page in pages ? selectRuleCheckedLineIds(db, pages[page] ?? 'orderId', id) : null,
-  touchedBy: {hears: ['Order', 'Official'], ids: orderLinesToRecheck(actions)},
+  touchedBy: {hears: ['Order', 'Official'], ids: createOrderLineRecheckFinder(actions)},
 })
 
 /** The record pages that show compliance results of order entries, each with the column that selects its entries. */

@@ -1,18 +1,18 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict} from '#lib'
-import {repeatPaperApproval, withdrawPaperApproval} from '#services/approvals'
+import {copyPaperApprovalToNewRequest, withdrawPaperApproval} from '#services/approvals'
 import type {Upload} from '#web'
 import {lockDraftOrder} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
 import {proposeOrder} from '../proposal.actions.ts'
-import {findApprovalAwaitingCorrection, signerChangesObstacle} from './signer-changes.ts'
+import {findApprovalAwaitingCorrection, findSignerChangesBlocker} from './signer-changes.ts'
 
 const t = translator('th')
 
 /** Returns an order that was signed on paper to a draft, so that the usual forms can correct it. @throws Refusal conflict */
 export async function beginSignerChanges(tx: Tx, id: string): Promise<void> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
-  const obstacle = await signerChangesObstacle(tx.db, order)
+  const obstacle = await findSignerChangesBlocker(tx.db, order)
   if (obstacle) throw conflict(obstacle)
   const reason = t('order.signerChanges.reason')
   await withdrawPaperApproval(tx, order.decisionId ?? '', reason)
@@ -32,5 +32,5 @@ export async function completeSignerChanges(tx: Tx, deps: Deps, id: string, scan
   const requestId = await proposeOrder(tx, deps, id, {route: 'governor', note: null})
   const effectiveOn = {key: 'paperComparison.day', values: {day: order.effectiveOn}}
   const facts = [{label: 'order.effectiveOn', value: effectiveOn, isPublic: true}]
-  await repeatPaperApproval(tx, deps, {withdrawnId: approval.requestId, requestId, scan, facts})
+  await copyPaperApprovalToNewRequest(tx, deps, {withdrawnId: approval.requestId, requestId, scan, facts})
 }

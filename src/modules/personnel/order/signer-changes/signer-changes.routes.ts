@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {draftCallout, originalFields} from '#services/documents'
+import {buildDraftLinksNotice, originalFields} from '#services/documents'
 import type {Routes} from '#web'
 import {orderPath} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
@@ -8,8 +8,8 @@ import {orderDocumentTemplate} from '../paper/paper.page.ts'
 import {beginSignerChanges, completeSignerChanges} from './signer-changes.actions.ts'
 import {
   findApprovalAwaitingCorrection,
+  findSignerChangesBlocker,
   signerChangesCompletionPath,
-  signerChangesObstacle,
   signerChangesPath,
 } from './signer-changes.ts'
 
@@ -18,7 +18,7 @@ export function signerChangesRoutes(router: Routes, deps: Deps): void {
   form('signerChanges', {
     path: signerChangesPath(':id'),
     async requireOpen(order) {
-      const obstacle = await signerChangesObstacle(deps.db, order)
+      const obstacle = await findSignerChangesBlocker(deps.db, order)
       if (obstacle) throw conflict(obstacle)
     },
     run: (tx, {id}) => beginSignerChanges(tx, id),
@@ -35,7 +35,7 @@ export function signerChangesRoutes(router: Routes, deps: Deps): void {
       if (!approval) return {}
       return {
         lead: `${t('order.signerChangesCompletion.lead')} ${t('order.signerChangesCompletion.signature', approval)}`,
-        callout: draftCallout(t, orderDocumentTemplate.name, order.id, `${orderPath(order.id)}/print`),
+        callout: buildDraftLinksNotice(t, orderDocumentTemplate.name, order.id, `${orderPath(order.id)}/print`),
       }
     },
     run: (tx, {id}, {scan}) => completeSignerChanges(tx, deps, id, scan),

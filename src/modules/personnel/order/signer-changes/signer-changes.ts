@@ -2,8 +2,8 @@
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {listRecordDecisions} from '#services/approvals'
 import {findSignerChanges, readSignatureLines} from '#services/documents'
-import {salaryRounds} from '../increase/increase.ts'
-import {approvingStep} from '../order.store.ts'
+import {loadSalaryRoundHooks} from '../increase/increase.ts'
+import {findApprovingStep} from '../order.store.ts'
 import {orderPath} from '../order.ts'
 import {orderDocumentTemplate} from '../paper/paper.page.ts'
 import type {OrderTable} from '../tables.ts'
@@ -12,16 +12,16 @@ export const signerChangesPath = (id: string): string => `${orderPath(id)}/signe
 export const signerChangesCompletionPath = (id: string): string => `${signerChangesPath(id)}/completion`
 
 /** Returns the key of the message that says why an order cannot take handwritten changes, or null if it can. */
-export async function signerChangesObstacle(db: Reader, order: OrderTable): Promise<string | null> {
+export async function findSignerChangesBlocker(db: Reader, order: OrderTable): Promise<string | null> {
   if (order.state !== 'approved') return 'order.problem.notApproved'
   if (order.salaryRoundId !== null) return 'order.signerChanges.ofSalaryRound'
-  return (await approvingStep(db, order.decisionId ?? ''))?.onPaper ? null : 'order.signerChanges.signedOnScreen'
+  return (await findApprovingStep(db, order.decisionId ?? ''))?.onPaper ? null : 'order.signerChanges.signedOnScreen'
 }
 
 /** Returns the withdrawn approval of a draft that is being corrected to the signed paper, or null for any other order. */
 export async function findApprovalAwaitingCorrection(db: Reader, {id, state, decisionId}: OrderTable) {
   const [request] = state === 'draft' && decisionId ? await listRecordDecisions(db, 'Order', id) : []
-  const step = request?.state === 'recalled' ? await approvingStep(db, request.id) : undefined
+  const step = request?.state === 'recalled' ? await findApprovingStep(db, request.id) : undefined
   if (!request || !step?.onPaper) return null
   const [name = ''] = readSignatureLines(step.signature ?? '[]')
   return {requestId: request.id, name: name.slice(1, -1), day: step.signedOn ?? ''}
@@ -33,24 +33,24 @@ export async function findApprovalAwaitingCorrection(db: Reader, {id, state, dec
  */
 export async function findRequestBeforeSignerChanges(db: Reader, {id, decisionId}: OrderTable): Promise<string | null> {
   for (const request of decisionId ? (await listRecordDecisions(db, 'Order', id)).toReversed() : [])
-    if (request.state === 'recalled' && (await approvingStep(db, request.id))) return request.id
+    if (request.state === 'recalled' && (await findApprovingStep(db, request.id))) return request.id
   return null
 }
 
 /** Builds the notice on an order's numbering form that offers to record the signer's handwritten changes first. */
-export async function signerChangesOffer(db: Reader, order: OrderTable, t: Translate) {
+export async function buildSignerChangesPrompt(db: Reader, order: OrderTable, t: Translate) {
   const offer = {tone: 'info' as const, title: t('order.signerChanges.question')}
   if (order.salaryRoundId !== null) return {...offer, text: t('order.signerChanges.roundInstructions'), items: []}
-  if (await signerChangesObstacle(db, order)) return null
+  if (await findSignerChangesBlocker(db, order)) return null
   const items = [{text: t('order.signerChanges.title'), href: signerChangesPath(order.id)}]
   return {...offer, text: null, items}
 }
 
 /** The notice on an issued order of a salary round that the signer changed. The notice leads to the amendment forms. */
-export async function roundAmendmentNotice(deps: Deps, ability: Ability, order: OrderTable, t: Translate) {
+export async function buildSalaryAmendmentNotice(deps: Deps, ability: Ability, order: OrderTable, t: Translate) {
   if (order.salaryRoundId === null || !(await findSignerChanges(deps.db, orderDocumentTemplate.name, order.id)))
     return null
-  const items = await (await salaryRounds(deps)).amendmentLinks(deps.db, ability, order.id)
+  const items = await (await loadSalaryRoundHooks(deps)).amendmentLinks(deps.db, ability, order.id)
   if (items.length === 0) return null
   return {
     tone: 'attention',
@@ -61,7 +61,7 @@ export async function roundAmendmentNotice(deps: Deps, ability: Ability, order: 
 }
 
 /** The notice and the main button on the page of an order that is being corrected. */
-export async function signerChangesNotice(db: Reader, order: OrderTable, t: Translate) {
+export async function buildSignerChangesNotice(db: Reader, order: OrderTable, t: Translate) {
   if (!(await findApprovalAwaitingCorrection(db, order))) return null
   const path = orderPath(order.id)
   return {

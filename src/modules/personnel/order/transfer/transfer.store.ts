@@ -2,7 +2,7 @@ import {inBatches, type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {loadValidEntriesByOfficial} from '../../entry/entry.store.ts'
 import {loadUnitDirectoryOnDate} from '../../unit/unit-directory.ts'
-import {linkLinesToPositions} from '../line/line.posts.store.ts'
+import {linkOrderLinesToPositions} from '../line/line.posts.store.ts'
 import {listOrderLines, officialsByIds} from '../order.store.ts'
 import {appointmentOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -30,7 +30,7 @@ export async function planDepartmentTransfers(
     appointing(all).map(({officialId}) => officialId),
   )
   if (people.size === 0) return found
-  const lines = await linkLinesToPositions(db, appointing(all), people)
+  const lines = await linkOrderLinesToPositions(db, appointing(all), people)
   const entries = await belongingsOf(db, lines)
   const undone = new Set(
     (order.correctsOrderId ? await listOrderLines(db, order.correctsOrderId) : []).map(({id}) => id),

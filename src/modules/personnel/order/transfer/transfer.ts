@@ -1,7 +1,7 @@
 // Calculates a transfer to another department (กรม), which also changes who keeps the official's record and who pays
 // the salary.
 import type {Translate} from '#core'
-import {sameText} from '#thai'
+import {isSameNormalisedText} from '#thai'
 import type {OrderLineTable} from '../tables.ts'
 
 const transferFields = ['department', 'registerKeeper', 'payer'] as const
@@ -44,7 +44,7 @@ export function resolveDepartmentTransfer(line: OrderLineTable, move: TransferCo
   const {was} = move
   if (!mayChangeDepartment(line, move)) return null
   const to = belongingAfter(line, move)
-  if (was.department !== null && sameText(to.department, was.department)) {
+  if (was.department !== null && isSameNormalisedText(to.department, was.department)) {
     const within = {...was, registerKeeper: to.registerKeeper ?? was.registerKeeper, payer: to.payer ?? was.payer}
     return ['transfer', 'move-in'].includes(line.action) && transferFields.some((name) => within[name] !== was[name])
       ? {to: within, leavesPost: false, open: []}
@@ -73,8 +73,8 @@ const mayChangeDepartment = (
 function belongingAfter(line: OrderLineTable, {was, posts, ministries}: TransferContext): DepartmentAffiliation {
   const isMeant = ({department}: DepartmentAffiliation) =>
     line.toDepartment === null
-      ? line.toPositionId !== null || !sameText(department, was.department)
-      : sameText(department, line.toDepartment)
+      ? line.toPositionId !== null || !isSameNormalisedText(department, was.department)
+      : isSameNormalisedText(department, line.toDepartment)
   const meant = posts.filter(isMeant)
   const agreed = (name: keyof DepartmentAffiliation) => {
     const [only = null, ...others] = new Set(meant.flatMap((post) => post[name] ?? []))

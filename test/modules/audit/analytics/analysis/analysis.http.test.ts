@@ -1,10 +1,10 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {testLedger} from '#modules/audit/analytics/analysis/analysis.actions.ts'
+import {runQueuedLedgerTests} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import {listLedgerResults} from '#modules/audit/analytics/analysis/result.store.ts'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import type {Staff} from '../../../../support/audit/audit-office.ts'
 import {insertTestLedger} from '../../../../support/audit/ledgers.ts'
 import {
@@ -31,7 +31,7 @@ async function sheetAt({client, cookie}: Staff, address: string) {
 }
 
 test('one click runs all tests that the ledger’s columns allow, shows progress, and is recorded in the history', async (t) => {
-  const {deps, auditor, chief, address: path, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, chief, address: path, read} = await setUpEngagementWithLedger(t, 'payments', payments)
   const tests = `${path}/tests`
   const hits = async () =>
     Object.fromEntries(
@@ -58,11 +58,11 @@ test('one click runs all tests that the ledger’s columns allow, shows progress
 })
 
 test('a cancelled ledger test run stores no results, and a failed run is reported and can be restarted', async (t) => {
-  const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, address: path, ledger, read} = await setUpEngagementWithLedger(t, 'payments', payments)
   await auditor.client.post(`${path}/tests`)
   const ids = (await listLedgerResults(deps.db, ledger.id)).map(({id}) => id)
   const run = {id: '', payload: {ledgerId: ledger.id, ids}, caller: auditor.caller, signal: AbortSignal.abort()}
-  t.is(await testLedger(deps, {...run, progress() {}, conclude: async () => t.fail()}), null)
+  t.is(await runQueuedLedgerTests(deps, {...run, progress() {}, conclude: async () => t.fail()}), null)
   t.true((await listLedgerResults(deps.db, ledger.id)).every(({hitCount}) => hitCount === null))
   await deps.db.updateTable('job').set({state: 'failed'}).execute()
   t.like(await read(auditor, `${path}/tests`), {running: null, failed: {tone: 'attention'}})
@@ -72,7 +72,7 @@ test('a cancelled ledger test run stores no results, and a failed run is reporte
 })
 
 test('a ledger test run stores its parameters, and invalid parameters are all reported at their fields', async (t) => {
-  const {auditor, address: path, read, run} = await ledgerInFieldwork(t, 'payments', payments)
+  const {auditor, address: path, read, run} = await setUpEngagementWithLedger(t, 'payments', payments)
   const wrong = await auditor.client.post(`${path}/tests/splitting`, {limit: '100', least: '200', days: 'เจ็ด'})
   t.is(wrong.status, 422)
   for (const part of [/href="#f-least"/, /href="#f-days"/, /value="เจ็ด"/]) t.regex(wrong.text, part)
@@ -90,7 +90,7 @@ test('a ledger test run stores its parameters, and invalid parameters are all re
 })
 
 test('items flagged in a ledger are listed largest first with their rows, and markup or formulas in their text are escaped in HTML and Excel', async (t) => {
-  const {auditor, read, run} = await ledgerInFieldwork(t, 'payments', payments)
+  const {auditor, read, run} = await setUpEngagementWithLedger(t, 'payments', payments)
   const result = await run('doubles')
   const {hits} = await read(auditor, result)
   t.deepEqual(
@@ -107,7 +107,7 @@ test('items flagged in a ledger are listed largest first with their rows, and ma
 
 test('when a test flags 11,000 rows, the page lists the 5,000 largest and a background job exports them all', async (t) => {
   const rows = Array.from({length: 11_000}, (_, at) => ({day: '2026-03-07', amount: ((at * 7919) % 11_000) + 1}))
-  const {deps, auditor, read, run} = await ledgerInFieldwork(t, 'fuel', rows)
+  const {deps, auditor, read, run} = await setUpEngagementWithLedger(t, 'fuel', rows)
   const result = await run('weekends')
   const page = await read(auditor, `${result}?after=4950`)
   t.like(page, {counts: 'พบ 11,000 แถว รวม 605,055 บาท', pager: {next: null}, workbook: {byJob: true}})
@@ -120,7 +120,7 @@ test('when a test flags 11,000 rows, the page lists the 5,000 largest and a back
 })
 
 test('the same seed reproduces a sample, and impossible sampling parameters are reported at their fields', async (t) => {
-  const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {auditor, address: path, read} = await setUpEngagementWithLedger(t, 'payments', payments)
   const draw = (fields: Record<string, string>) =>
     auditor.client.post(`${path}/samples`, {
       size: fields.kind === 'strata' ? '5' : '3',
@@ -153,7 +153,7 @@ test('a ledger test result added to a working paper shows its source and is cove
     paper,
     sign,
     review,
-  } = await ledgerInFieldwork(t, 'payments', payments)
+  } = await setUpEngagementWithLedger(t, 'payments', payments)
   const result = await run('doubles')
   const held = await paper()
   await sign(auditor, held)
@@ -179,7 +179,7 @@ test('a ledger test result added to a working paper shows its source and is cove
 })
 
 test('a flagged item becomes a draft finding with a supporting working paper in one step, and only once', async (t) => {
-  const {deps, auditor, chief, read, run} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, chief, read, run} = await setUpEngagementWithLedger(t, 'payments', payments)
   const result = await run('doubles')
   const made = await auditor.client.post(`${result}/findings`, {hit: '1'})
   t.is((await chief.client.post(`${result}/findings`, {hit: '1'})).status, 409)
@@ -199,7 +199,7 @@ test('a flagged item becomes a draft finding with a supporting working paper in 
 })
 
 test('anyone who can read a ledger can read its results; only the team can run tests, and only while working papers are editable', async (t) => {
-  const office = await ledgerInFieldwork(t, 'payments', payments)
+  const office = await setUpEngagementWithLedger(t, 'payments', payments)
   const {deps, auditor, governor, address, engagementId, unit, id, read, run} = office
   const result = await run('doubles')
   const changes = async ({client}: Staff, at = address) => [
@@ -231,7 +231,7 @@ test('anyone who can read a ledger can read its results; only the team can run t
 })
 
 test('each kind of ledger has its own tests, and every result can be read in both languages', async (t) => {
-  const {deps, auditor, engagementId, unit, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, engagementId, unit, read} = await setUpEngagementWithLedger(t, 'payments', payments)
   const line = {number: 'JV1', day: '2026-03-02', account: '1101010101', description: 'เงินสดในมือ'}
   const books = [
     [

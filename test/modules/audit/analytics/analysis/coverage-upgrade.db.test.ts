@@ -1,10 +1,10 @@
 import test from 'ava'
 import {translator} from '#core'
 import {describeResultCoverage} from '#modules/audit/analytics/analysis/result.ts'
-import {releasedDatabase, upgradeTestDatabase} from '../../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../../support/released.ts'
 
 test('upgrading the database calculates how many rows each existing ledger test examined, without changing the test’s results', async (t) => {
-  const db = await releasedDatabase(t, 2)
+  const db = await openReleasedDatabase(t, 2)
   await db.updateTable('ledgerRow').set({day: null}).where('line', '>', 3).execute()
   const before = await db.selectFrom('ledgerResult').select(['hitCount', 'summary', 'hits']).orderBy('id').execute()
   await upgradeTestDatabase(db)

@@ -2,7 +2,7 @@ import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 
 /** Forty contracts as e-GP exports them. Only the first three have a date, and those dates are working days. */
 const contracts = Array.from({length: 40}, (_, at) => ({
@@ -14,7 +14,7 @@ const contracts = Array.from({length: 40}, (_, at) => ({
 const threeOfForty = /ทดสอบได้ 3 จาก 40 แถว ไม่ได้ทดสอบ 37 แถว: ช่องวันที่ว่างหรือใช้ไม่ได้ 37 แถว/
 
 type Line = {kind: string; state: {tone: string}; coverage: {tested: number; untested: object[]}}
-type Office = Awaited<ReturnType<typeof ledgerInFieldwork>>
+type Office = Awaited<ReturnType<typeof setUpEngagementWithLedger>>
 
 async function allTests({deps, auditor, address: path, read}: Office): Promise<Record<string, Line>> {
   await auditor.client.post(`${path}/tests`)
@@ -24,7 +24,7 @@ async function allTests({deps, auditor, address: path, read}: Office): Promise<R
 }
 
 test('a ledger test reports how many rows it tested and why it skipped the others, and is green only if it tested all', async (t) => {
-  const office = await ledgerInFieldwork(t, 'contracts', contracts)
+  const office = await setUpEngagementWithLedger(t, 'contracts', contracts)
   const lines = await allTests(office)
   for (const kind of ['doubles', 'nearDoubles', 'nearAmounts', 'splitting', 'weekends', 'outsidePeriod', 'outOfOrder'])
     t.like(
@@ -47,7 +47,7 @@ test('a ledger test reports how many rows it tested and why it skipped the other
 test('ledger rows to which a test does not apply, such as negative amounts, are left out of its number of tested rows', async (t) => {
   const row = {number: 'PV-1', day: '2026-03-02', party: 'ก', amount: 100_00}
   const rows = [row, {...row, number: 'PV-2', amount: -5_00}, {...row, number: 'X9', day: '1999-03-02', party: null}]
-  const lines = await allTests(await ledgerInFieldwork(t, 'payments', rows))
+  const lines = await allTests(await setUpEngagementWithLedger(t, 'payments', rows))
   t.deepEqual(lines.doubles?.coverage.untested, [
     {reason: 'party', rows: 1},
     {reason: 'notPositive', rows: 1},
@@ -63,13 +63,13 @@ test('a voucher line with an unreadable amount is not tested for balance', async
     {...line, credit: 5_00},
     {...line, unread: '{"debit":"#REF!"}'},
   ]
-  const {unbalanced} = await allTests(await ledgerInFieldwork(t, 'vouchers', rows))
+  const {unbalanced} = await allTests(await setUpEngagementWithLedger(t, 'vouchers', rows))
   t.like(unbalanced, {hits: 0, state: {tone: 'neutral'}, coverage: {tested: 2, untested: [{reason: 'unread'}]}})
 })
 
 test('the result page, Excel export, working paper and finding all state the same row coverage', async (t) => {
   const rows = contracts.with(0, {...contracts[0]!, day: '2026-03-07'})
-  const {deps, auditor, address: path, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
+  const {deps, auditor, address: path, read, run} = await setUpEngagementWithLedger(t, 'contracts', rows)
   const clean = await run('doubles')
   const hit = await run('weekends')
   for (const result of [clean, hit]) {
@@ -92,7 +92,7 @@ test('the result page, Excel export, working paper and finding all state the sam
 
 test('a monetary unit sample reports the rows that could not be selected', async (t) => {
   const rows = [100_00, 200_00, 0, null].map((amount) => ({day: '2026-03-02', amount}))
-  const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', rows)
+  const {auditor, address: path, read} = await setUpEngagementWithLedger(t, 'payments', rows)
   const draw = async (kind: string) =>
     read(
       auditor,
@@ -108,7 +108,7 @@ test('a monetary unit sample reports the rows that could not be selected', async
 })
 
 test('a ledger test’s result gets no green badge if the number of rows that it examined is unknown', async (t) => {
-  const {deps, auditor, read, run} = await ledgerInFieldwork(t, 'contracts', contracts)
+  const {deps, auditor, read, run} = await setUpEngagementWithLedger(t, 'contracts', contracts)
   const result = await run('unreadCells')
   await deps.db.updateTable('ledgerResult').set({coverage: null}).execute()
   t.like(await read(auditor, result), {badge: {tone: 'neutral'}, coverage: {tested: null, rows: 40}})

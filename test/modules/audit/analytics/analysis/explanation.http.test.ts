@@ -9,7 +9,7 @@ import {createHitPacker, unpackHitLines} from '#modules/audit/analytics/analysis
 import {type LedgerKind, ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import {insertTestLedger, type TestLedgerRow} from '../../../../support/audit/ledgers.ts'
 import {forceEngagementState} from '../../../../support/audit/working-papers.ts'
 import {quick} from '../../../../support/marks.ts'
@@ -27,7 +27,7 @@ const payments = [
 const reason = '=มีคำสั่ง <b>แล้ว</b> {{by}} $t(hit.explain)'
 
 async function officeWith(t: ExecutionContext, rows: TestLedgerRow[] = payments, kind: LedgerKind = 'payments') {
-  const office = await ledgerInFieldwork(t, kind, rows)
+  const office = await setUpEngagementWithLedger(t, kind, rows)
   const {deps, auditor, address, read} = office
   const offered = async (href: string): Promise<string[]> =>
     (await read(auditor, href)).form.fields.hits.options.map(({value}: {value: string}) => value)

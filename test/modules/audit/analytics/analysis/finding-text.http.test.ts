@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import {postAccepted} from '../../../../support/audit/audit-plans.ts'
 import type {TestLedgerRow} from '../../../../support/audit/ledgers.ts'
 import {onceOf} from '../../../../support/database.ts'
@@ -16,7 +16,7 @@ const contract = (project: number, amount: number, referencePrice: number) => ({
 })
 
 async function tested(t: ExecutionContext, rows: TestLedgerRow[]) {
-  const {auditor, run, read} = await ledgerInFieldwork(t, 'contracts', rows)
+  const {auditor, run, read} = await setUpEngagementWithLedger(t, 'contracts', rows)
   const result = await run('aboveReference')
   const drafted = async () => `${await postAccepted(t, auditor, `${result}/findings`, {hit: 'all'})}/print`
   return {auditor, read, result, drafted}
@@ -63,7 +63,7 @@ onceOf(test)(
   'a direct purchase over the limit is listed with its excess, date, supplier, description and buyer',
   async (t) => {
     const rows = [{...contract(1, 600_000_00, 600_000_00), method: 'เฉพาะเจาะจง', office: 'กองช่าง'}]
-    const {auditor, run} = await ledgerInFieldwork(t, 'contracts', rows)
+    const {auditor, run} = await setUpEngagementWithLedger(t, 'contracts', rows)
     const result = await run('methodLimit', {limit: '500,000'})
     const list = await fetchPageText(auditor, result.replace(/results.*/, 'tests'))
     t.regex(list, /ส่วนที่เกินวงเงินรวม 100,000 บาท/)

@@ -5,7 +5,7 @@ import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
 import {createSeriesParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
 import {numberGapsTest} from '#modules/audit/analytics/analysis/numbers.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import type {TestLedgerRow} from '../../../../support/audit/ledgers.ts'
 import {quick} from '../../../../support/marks.ts'
 
@@ -46,24 +46,27 @@ quick(test)(
   },
 )
 
-quick(test)('gap detection checks the document numbers of each year, month and receipt book as an independent sequence', async (t) => {
-  const writings: ((series: number, n: number) => string)[] = [
-    (series, n) => `${2568 + series}-000${n}`,
-    (series, n) => `${n}/${2568 + series}`,
-    (series, n) => `${n}/${68 + series}`,
-    (series, n) => `25690${series}-${n}`,
-    (series, n) => `PV690${series}-00${n}`,
-    (series, n) => `${n}/${series}`,
-    (series, n) => `เล่ม ${series} เลขที่ ${n}`,
-  ]
-  for (const write of writings) {
-    const numbers = [1, 2].flatMap((series) => upTo(8).map((n) => write(series, n)))
-    t.deepEqual(await missingIn(numbers.toSpliced(11, 1)), [1], numbers[0])
-  }
-})
+quick(test)(
+  'gap detection checks the document numbers of each year, month and receipt book as an independent sequence',
+  async (t) => {
+    const writings: ((series: number, n: number) => string)[] = [
+      (series, n) => `${2568 + series}-000${n}`,
+      (series, n) => `${n}/${2568 + series}`,
+      (series, n) => `${n}/${68 + series}`,
+      (series, n) => `25690${series}-${n}`,
+      (series, n) => `PV690${series}-00${n}`,
+      (series, n) => `${n}/${series}`,
+      (series, n) => `เล่ม ${series} เลขที่ ${n}`,
+    ]
+    for (const write of writings) {
+      const numbers = [1, 2].flatMap((series) => upTo(8).map((n) => write(series, n)))
+      t.deepEqual(await missingIn(numbers.toSpliced(11, 1)), [1], numbers[0])
+    }
+  },
+)
 
-async function hitsIn(t: Parameters<typeof ledgerInFieldwork>[0], rows: TestLedgerRow[], ...kinds: TestKind[]) {
-  const {deps, ledger} = await ledgerInFieldwork(
+async function hitsIn(t: Parameters<typeof setUpEngagementWithLedger>[0], rows: TestLedgerRow[], ...kinds: TestKind[]) {
+  const {deps, ledger} = await setUpEngagementWithLedger(
     t,
     'payments',
     rows.map((row) => ({day: '2026-03-02', party: 'ร้าน', ...row})),

@@ -2,12 +2,12 @@ import test from 'ava'
 import {ledgerResultsByIds, listLedgerResults} from '#modules/audit/analytics/analysis/result.store.ts'
 import {parseStoredHits} from '#modules/audit/analytics/analysis/result.ts'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
-import {plantedLedger} from '../../../../support/audit/planted-ledger.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
+import {generateLedgerWithAnomalies} from '../../../../support/audit/planted-ledger.ts'
 
 test('among 20,000 payments with 21 kinds of planted error, every ledger test finds exactly the errors planted for it', async (t) => {
-  const {rows, planted} = plantedLedger()
-  const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', rows)
+  const {rows, planted} = generateLedgerWithAnomalies()
+  const {deps, auditor, address: path, ledger, read} = await setUpEngagementWithLedger(t, 'payments', rows)
   t.is((await auditor.client.post(`${path}/tests`)).status, 303)
   await runJobs(deps)
   const ids = (await listLedgerResults(deps.db, ledger.id)).map(({id}) => id)

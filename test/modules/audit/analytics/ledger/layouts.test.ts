@@ -1,12 +1,12 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {type Cell, type MergedRange, unpackRows} from '#lib/sheets'
-import {type ImportAnswers, openQuestions} from '#lib/tables'
+import {type ImportAnswers, listUnansweredImportQuestions} from '#lib/tables'
 import {parseAwardCell, parseContractCell} from '#modules/audit/analytics/ledger/joint-cells.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {type ParsedLedgerRow, parseLedgerRows} from '#modules/audit/analytics/ledger/read-rows.ts'
 import {addDays, formatBaht, formatDay, thaiDigits} from '#thai'
-import {egpHeadings2568, egpHeadings2569, egpRow} from '../../../../support/audit/procurement.ts'
+import {buildProcurementExportRow, egpHeadings2568, egpHeadings2569} from '../../../../support/audit/procurement.ts'
 
 type Line = string | Cell[]
 type Options = {kind?: LedgerKind; merges?: MergedRange[]; answers?: ImportAnswers; more?: Line[][]}
@@ -21,7 +21,7 @@ function read(lines: Line[], {kind = 'contracts', merges = [], answers = {}, mor
   }))
   const all = parseLedgerRows(sheets, {kind, answers, today: '2027-01-15'})
   const rows = all.pieces.flatMap((piece) => unpackRows<ParsedLedgerRow>(piece))
-  const open = openQuestions(all.reading)
+  const open = listUnansweredImportQuestions(all.reading)
   const brief = rows.map(({number, day, party, amount, unread}) =>
     [number, day, party, amount, ...(unread ? [unread] : [])].join('|'),
   )
@@ -29,7 +29,7 @@ function read(lines: Line[], {kind = 'contracts', merges = [], answers = {}, mor
   return {kind: all.kind, rows, open, remarks, brief: [...brief, ...open.map(({id}) => id)]}
 }
 
-const contract = egpRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300, project: 700, ceiling: 800}, 0)
+const contract = buildProcurementExportRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300, project: 700, ceiling: 800}, 0)
 
 test('exports of the government procurement system in the 2568 and 2569 layouts are imported without manual column mapping, even when cells are misaligned with their headings', (t) => {
   const files = [

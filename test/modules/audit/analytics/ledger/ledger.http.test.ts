@@ -1,7 +1,7 @@
 import {hash} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
-import {egpHeadings2569, egpRow} from '../../../../support/audit/procurement.ts'
+import {buildProcurementExportRow, egpHeadings2569} from '../../../../support/audit/procurement.ts'
 import {
   createEngagementInState,
   createExternalPeer,
@@ -156,7 +156,7 @@ once(
 
 once('each e-GP row uses its best available date column, regardless of saved choices for another file', async (t) => {
   const {deps, client, page, send, tie} = await desk(t)
-  const row = (at: number) => egpRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300_000}, at)
+  const row = (at: number) => buildProcurementExportRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300_000}, at)
   const [announced, entered, signed] = [8, 13, 24]
   const rows = [
     row(0).with(announced, '-'),

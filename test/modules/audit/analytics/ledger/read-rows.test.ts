@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {type Cell, type MergedRange, unpackRows} from '#lib/sheets'
-import {openQuestions} from '#lib/tables'
+import {listUnansweredImportQuestions} from '#lib/tables'
 import {getNormalBalanceSide} from '#modules/audit/analytics/analysis/balances.ts'
 import {listExpectedLedgerFields} from '#modules/audit/analytics/analysis/cells.ts'
 import {createLedgerAccumulator} from '#modules/audit/analytics/ledger/ledger.job.ts'
@@ -29,7 +29,7 @@ function readMerged(kind: LedgerKind, merges: MergedRange[], lines: Cell[][]) {
   const rows = all.pieces.flatMap((piece) => unpackRows<ParsedLedgerRow>(piece)).map(tallied.add)
   const remarks = tallied.remarks().map(({problem}) => problem.key)
   const carried = all.reading.remarks.find(({problem}) => problem.key === 'ledger.remark.carried')?.problem.values
-  return {rows, remarks, carried, asked: openQuestions(all.reading), ...tallied.figures()}
+  return {rows, remarks, carried, asked: listUnansweredImportQuestions(all.reading), ...tallied.figures()}
 }
 
 test('an amount is parsed identically in all accounting notations', (t) => {

@@ -2,14 +2,14 @@ import test from 'ava'
 import {transact} from '#core'
 import {queueAllLedgerTests} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import {forceEngagementState} from '../../../../support/audit/working-papers.ts'
 
 const rows = [1, 2].map((at) => ({number: `PV-${at}`, day: '2026-03-02', party: 'ร้าน', amount: 100_00}))
 const reason = 'ไฟล์ของ <b>ปีก่อน</b>'
 
 test('a withdrawn ledger’s results and samples stay readable and are marked as withdrawn', async (t) => {
-  const {deps, auditor, address: path, ledger, read, run} = await ledgerInFieldwork(t, 'payments', rows)
+  const {deps, auditor, address: path, ledger, read, run} = await setUpEngagementWithLedger(t, 'payments', rows)
   const {client} = auditor
   const result = await run('doubles')
   const draw = () => client.post(`${path}/samples`, {kind: 'random', size: '1'})
@@ -43,7 +43,7 @@ test('a withdrawn ledger’s results and samples stay readable and are marked as
 })
 
 test('withdrawing a ledger is rejected if the user is not on the audit team, the ledger is unconfirmed, or the working papers are locked', async (t) => {
-  const {deps, auditor, staff, address: path, engagementId} = await ledgerInFieldwork(t, 'payments', rows)
+  const {deps, auditor, staff, address: path, engagementId} = await setUpEngagementWithLedger(t, 'payments', rows)
   const withdraw = async ({client} = auditor) => (await client.post(`${path}/withdrawal`, {reason})).status
   t.is(await withdraw(await staff('auditor', 'นอกทีม')), 403)
   await forceEngagementState(deps, engagementId, 'closed')
@@ -54,7 +54,7 @@ test('withdrawing a ledger is rejected if the user is not on the audit team, the
 })
 
 test('an auditor with a conflict of interest cannot withdraw a ledger, even as chief audit executive', async (t) => {
-  const {deps, auditor, chief, address: path} = await ledgerInFieldwork(t, 'payments', rows)
+  const {deps, auditor, chief, address: path} = await setUpEngagementWithLedger(t, 'payments', rows)
   const {agencyId} = await deps.db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
   const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId}
   for (const {client, caller} of [auditor, chief]) {

@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {evaluateSample, findEvaluationObstacle} from '#modules/audit/analytics/sampling/evaluation.ts'
 import {readDecimal} from '#modules/audit/analytics/sampling/plan.fields.ts'
-import {sampleSize, upperErrorCount, upperErrorRates} from '#modules/audit/analytics/sampling/statistics.ts'
+import {calculateUpperErrorCount, sampleSize, upperErrorRates} from '#modules/audit/analytics/sampling/statistics.ts'
 import type {
   DrawnSample,
   SampleExamination,
@@ -44,7 +44,7 @@ test('a sample of the planned size with the expected deviations is accepted', (t
       const few = sampleSize('attribute', {confidence, tolerable, expected, population})!
       t.true(
         few === population ||
-          upperErrorCount(confidence, few, Math.ceil((few * expected) / 100), population) * 100 <
+          calculateUpperErrorCount(confidence, few, Math.ceil((few * expected) / 100), population) * 100 <
             tolerable * population,
       )
     },

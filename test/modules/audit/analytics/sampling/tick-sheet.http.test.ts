@@ -1,7 +1,11 @@
 import test from 'ava'
-import {reportSampleBlocks} from '#modules/audit/fieldwork/report/report-document.ts'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
-import {paperWithTickSheet, samplePayments, tickSheetSetupInput} from '../../../../support/audit/tick-sheets.ts'
+import {buildReportSamplingSection} from '#modules/audit/fieldwork/report/report-document.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
+import {
+  samplePayments,
+  setUpWorkingPaperWithSampleTests,
+  tickSheetSetupInput,
+} from '../../../../support/audit/tick-sheets.ts'
 import {
   createExternalPeer,
   forceEngagementState,
@@ -25,7 +29,7 @@ test('without a size, the sample size is calculated from the confidence level, t
 })
 
 test('a new sample draws from either positive or negative amounts, and an older sample that mixed both can be reproduced from its seed', async (t) => {
-  const {auditor, address, read} = await ledgerInFieldwork(t, 'payments', samplePayments)
+  const {auditor, address, read} = await setUpEngagementWithLedger(t, 'payments', samplePayments)
   const draw = async (fields: Record<string, string>) => {
     const sent = await auditor.client.post(`${address}/samples`, {
       kind: 'monetary',
@@ -53,7 +57,7 @@ test('a new sample draws from either positive or negative amounts, and an older 
 
 for (const source of ['paper', 'ledger'] as const)
   test(`a sample drawn in a ${source} is evaluated once all items are tested, and its conclusion goes into the working paper and a finding`, async (t) => {
-    const {auditor, paper, path, send, sheet, tick, read, sign} = await paperWithTickSheet(t, source)
+    const {auditor, paper, path, send, sheet, tick, read, sign} = await setUpWorkingPaperWithSampleTests(t, source)
     await tick(failed, ok, ok, ok, {check1: 'pass'})
     t.is((await sheet()).evaluation, null)
     t.is((await send(`${path}/conclusion`)).status, 409)
@@ -75,7 +79,7 @@ for (const source of ['paper', 'ledger'] as const)
   })
 
 test('changing a sample item’s result invalidates the sign-off, and blocks signing until the conclusion is updated', async (t) => {
-  const {auditor, paper, path, send, tick, read, sign} = await paperWithTickSheet(t, 'paper')
+  const {auditor, paper, path, send, tick, read, sign} = await setUpWorkingPaperWithSampleTests(t, 'paper')
   await tick(failed, ok, ok, ok, ok)
   await send(`${path}/conclusion`)
   await sign(auditor, paper)
@@ -91,7 +95,10 @@ test('changing a sample item’s result invalidates the sign-off, and blocks sig
 })
 
 test('a sample of paper vouchers is evaluated in money from manually entered amounts', async (t) => {
-  const {path, send, sheet, tick} = await paperWithTickSheet(t, 'paper', {measure: 'monetary', bookValue: '200,000'})
+  const {path, send, sheet, tick} = await setUpWorkingPaperWithSampleTests(t, 'paper', {
+    measure: 'monetary',
+    bookValue: '200,000',
+  })
   const wrong = await tick({book: 'พัน', check1: 'x'}, {audited: '-5'})
   t.is(wrong.text.match(/class="field-error"/g)?.length, 3)
   t.regex(wrong.text, /value="พัน"/)
@@ -103,7 +110,7 @@ test('a sample of paper vouchers is evaluated in money from manually entered amo
 })
 
 test('reordering or rewording a test sheet’s checks preserves each check’s recorded results, and a newly added check has no results', async (t) => {
-  const {path, send, sheet, tick} = await paperWithTickSheet(t, 'paper', {checks: 'ก\nข'})
+  const {path, send, sheet, tick} = await setUpWorkingPaperWithSampleTests(t, 'paper', {checks: 'ก\nข'})
   await tick(failed)
   const marksAfter = async (checks: string, changedChecks = '') => {
     const {status} = await send(`${path}/setup`, {
@@ -122,7 +129,7 @@ test('reordering or rewording a test sheet’s checks preserves each check’s r
 })
 
 test('a tested sample can be enlarged, but can be redrawn only after its test sheet is discarded with a reason', async (t) => {
-  const {auditor, paper, path, send, draw, sheet, tick, read} = await paperWithTickSheet(t, 'paper')
+  const {auditor, paper, path, send, draw, sheet, tick, read} = await setUpWorkingPaperWithSampleTests(t, 'paper')
   await tick(failed, ok, ok, ok, ok)
   await send(`${path}/conclusion`)
   t.is((await draw({seed: '2'})).status, 409)
@@ -139,7 +146,7 @@ test('a tested sample can be enlarged, but can be redrawn only after its test sh
 })
 
 test('a larger sample of the same ledger inherits the results recorded for the first sample', async (t) => {
-  const {auditor, paper, path, send, draw, tick, read} = await paperWithTickSheet(t, 'ledger')
+  const {auditor, paper, path, send, draw, tick, read} = await setUpWorkingPaperWithSampleTests(t, 'ledger')
   await tick(failed)
   t.is((await send(`${paper}/results/${path.slice(-26)}/removal`)).status, 409)
   await draw({size: '9'})
@@ -148,22 +155,22 @@ test('a larger sample of the same ledger inherits the results recorded for the f
 })
 
 test('no conclusion can be recorded for a sample of a withdrawn ledger', async (t) => {
-  const {address, path, send, tick} = await paperWithTickSheet(t, 'ledger')
+  const {address, path, send, tick} = await setUpWorkingPaperWithSampleTests(t, 'ledger')
   await tick(failed, ok, ok, ok, ok)
   t.is((await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})).status, 303)
   t.is((await send(`${path}/conclusion`)).status, 409)
 })
 
 test('once its ledger is withdrawn, a concluded sample cannot produce a finding and is left out of the report', async (t) => {
-  const {deps, engagementId, address, path, send, tick} = await paperWithTickSheet(t, 'ledger')
+  const {deps, engagementId, address, path, send, tick} = await setUpWorkingPaperWithSampleTests(t, 'ledger')
   await tick(failed, ok, ok, ok, ok)
   t.is((await send(`${path}/conclusion`)).status, 303)
-  t.notDeepEqual(await reportSampleBlocks(deps.db, engagementId), [])
+  t.notDeepEqual(await buildReportSamplingSection(deps.db, engagementId), [])
   await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})
   const refused = await send(`${path}/finding`)
   t.is(refused.status, 409)
   t.regex(refused.text, /ชุดข้อมูลนี้ถูกถอนแล้ว/)
-  t.deepEqual(await reportSampleBlocks(deps.db, engagementId), [])
+  t.deepEqual(await buildReportSamplingSection(deps.db, engagementId), [])
 })
 
 for (const [source, population] of [
@@ -171,8 +178,8 @@ for (const [source, population] of [
   ['ledger', /"199"/],
 ] as const)
   test(`the report shows the population of a sample from a ${source}, and its conclusion as long as that is up to date`, async (t) => {
-    const {deps, engagementId, path, send, tick} = await paperWithTickSheet(t, source)
-    const reported = async () => JSON.stringify(await reportSampleBlocks(deps.db, engagementId))
+    const {deps, engagementId, path, send, tick} = await setUpWorkingPaperWithSampleTests(t, source)
+    const reported = async () => JSON.stringify(await buildReportSamplingSection(deps.db, engagementId))
     await tick(failed, ok, ok, ok, ok)
     t.regex(await reported(), population)
     t.notRegex(await reported(), /ข้อสรุป/)
@@ -183,7 +190,7 @@ for (const [source, population] of [
   })
 
 test('the test sheet is read-only for a peer reviewer, and rejects results from a stale page or after the report', async (t) => {
-  const {deps, auditor, engagementId, path, send, tick, read} = await paperWithTickSheet(t, 'ledger')
+  const {deps, auditor, engagementId, path, send, tick, read} = await setUpWorkingPaperWithSampleTests(t, 'ledger')
   const reviewer = await createExternalPeer(deps, engagementId, auditor.client)
   t.like(await read(reviewer, path), {tick: null, upload: null})
   for (const form of ['setup', 'items', 'import', 'conclusion', 'finding', 'removal'])

@@ -1,13 +1,13 @@
 import {read as readBook, utils, write} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
-import {paperWithTickSheet, tickSheetSetupInput} from '../../../../support/audit/tick-sheets.ts'
+import {setUpWorkingPaperWithSampleTests, tickSheetSetupInput} from '../../../../support/audit/tick-sheets.ts'
 
 type Row = Record<string, string | number>
 const first = 'ข้อ 1 อนุมัติโดยผู้มีอำนาจ'
 const second = 'ข้อ 2 มีใบเสร็จรับเงิน'
 
 async function exported(t: ExecutionContext, source: 'paper' | 'ledger', more = {}) {
-  const office = await paperWithTickSheet(t, source, more)
+  const office = await setUpWorkingPaperWithSampleTests(t, source, more)
   const {client, cookie} = office.auditor
   const response = await fetch(`${client.url}${office.path}/sheet.xlsx`, {headers: {cookie}})
   const [sheet = {}] = Object.values(readBook(Buffer.from(await response.arrayBuffer())).Sheets)

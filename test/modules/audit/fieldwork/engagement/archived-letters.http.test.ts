@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {archiveEarlierDocuments} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
-import {engagementOffice, engagementWalkStages} from '../../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice} from '../../../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
@@ -10,7 +10,7 @@ const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 test('sent audit letters do not change when dates, titles or unit names are edited later', async (t) => {
   const office = await engagementOffice(t)
   const {deps, people, engagement, made} = office
-  for (const {state, come} of engagementWalkStages) {
+  for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
     if (state === 'response') break
   }

@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import {hasAgencyHeadAccount} from '#modules/audit/follow-up/auditee/notice.store.ts'
 import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
-import {auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 
 const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
 
 /** Sets up a finding whose corrective action the auditee contact has reported as 50 % and then as 100 % complete. */
 async function reported(t: ExecutionContext) {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   const {contact, issued, answered, rowOf} = office
   const finding = await issued()
   await answered(finding)

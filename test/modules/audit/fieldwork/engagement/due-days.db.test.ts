@@ -5,9 +5,9 @@ import {calculateRemainingWorkPeriod, spreadDueDates} from '#modules/audit/field
 import {addDays, buildHolidayCalendar, isWorkingDay} from '#thai'
 import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
-  engagementWithTeam,
   openTestEngagement,
   procedureInput,
+  setUpEngagementWithTeam,
   writeEngagementFixture,
 } from '../../../../support/audit/programmes.ts'
 import {quick} from '../../../../support/marks.ts'
@@ -64,7 +64,7 @@ quick(test)(
 )
 
 test('procedures copied from another programme or from the library get due dates within the new engagement', async (t) => {
-  const {deps, head, headId, unit, agency, base} = await engagementWithTeam(t)
+  const {deps, head, headId, unit, agency, base} = await setUpEngagementWithTeam(t)
   for (const [what, dueOn] of Object.entries({ก: '29/1/2570', ข: '20/1/2570', ค: '29/1/2570'}))
     await postAccepted(t, head, `${base}/procedures`, procedureInput({what, dueOn}))
   const engagementId = await openTestEngagement(deps, head.caller, unit, agency, 'ครั้งต่อไป')

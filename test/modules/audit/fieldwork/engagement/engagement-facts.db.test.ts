@@ -9,7 +9,7 @@ import {
   type AuditUnitIds,
   insertTestEngagement,
   insertTestFinding,
-  recordedColumns,
+  testRecordedByColumns,
 } from '../../../../support/compliance/rule-subjects.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -64,7 +64,7 @@ async function paperIn(deps: Deps, {unitId}: AuditUnitIds, engagementId: string,
       conclusion: null,
     },
     ...{state: 'draft', preparerId: null, reviewerId: null, editedById: null, hands: '[]', preparedOn: null},
-    ...recordedColumns,
+    ...testRecordedByColumns,
     version: 1,
     ...own,
   }
@@ -76,7 +76,7 @@ async function memberIn(deps: Deps, engagementId: string, officialId: string, to
   const span = {fromDay: '2026-11-02', toDay, reason: null}
   await deps.db
     .insertInto('engagementMember')
-    .values({id: newId(), engagementId, officialId, role: 'lead', ...span, ...recordedColumns, version: 1})
+    .values({id: newId(), engagementId, officialId, role: 'lead', ...span, ...testRecordedByColumns, version: 1})
     .execute()
 }
 
@@ -142,7 +142,15 @@ test('an auditor’s review of their own working paper is not flagged as a prohi
   const draft = {state: 'draft', governorWords: null, decisionId: null} as const
   await deps.db
     .insertInto('engagementReport')
-    .values({id: newId(), engagementId: id, unitId: place.unitId, ...text, ...draft, ...recordedColumns, version: 1})
+    .values({
+      id: newId(),
+      engagementId: id,
+      unitId: place.unitId,
+      ...text,
+      ...draft,
+      ...testRecordedByColumns,
+      version: 1,
+    })
     .execute()
   t.like(await factsOf(deps, id), {workingPapersSelfReviewed: 0})
 })
@@ -159,7 +167,7 @@ test('the compliance rules treat an audit as planned if it is in the version of 
       unitId: place.unitId,
       provinceId: place.provinceId,
       fiscalYear: 2570,
-      ...recordedColumns,
+      ...testRecordedByColumns,
       ...none,
       approvedBy: null,
     })
@@ -180,7 +188,7 @@ test('the compliance rules treat an audit as planned if it is in the version of 
         ...edition,
         ...approval,
         ...blank,
-        ...recordedColumns,
+        ...testRecordedByColumns,
         version: 1,
       })
       .execute()

@@ -9,9 +9,9 @@ import {
   firstDay,
   loadEngagementSnapshot,
   openEngagementAtAgency,
-  sequenceOffice,
   sequenceUsers,
   setAbsentUsers,
+  setUpRandomSequenceOffice,
 } from '../../../../support/sequence/office.ts'
 import {operationNames, sequenceOperations, trackProcedureAuthors} from '../../../../support/sequence/operations.ts'
 
@@ -46,7 +46,7 @@ const absences = fc.constantFrom<('first' | 'second' | 'served')[][]>(
 )
 
 test('no sequence of user actions leads to a self-review, a closed audit with an open finding, or a bypassed cooling-off period', async (t) => {
-  const office = await sequenceOffice(t)
+  const office = await setUpRandomSequenceOffice(t)
   const reached: string[] = []
   const steps = fc.array(step, {minLength: 90, maxLength: 140, size: 'max'})
   await fc.assert(

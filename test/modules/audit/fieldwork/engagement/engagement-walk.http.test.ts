@@ -4,11 +4,11 @@ import {extractFormErrors, readPageJson} from '../../../../support/audit/audit-p
 import {
   type EngagementOffice,
   type EngagementUser,
+  engagementLifecycleStages,
   engagementOffice,
-  engagementWalkStages,
+  engagementStepsToTryEarly,
   loadEngagementState,
   type PrematureStep,
-  prematureSteps,
 } from '../../../../support/audit/engagement-walk.ts'
 import {quick} from '../../../../support/marks.ts'
 
@@ -16,7 +16,7 @@ quick(test)(
   'an engagement can be taken from the plan to closure through the links on its pages, with each role doing its own steps',
   async (t) => {
     const office = await engagementOffice(t)
-    for (const {state, come} of engagementWalkStages) {
+    for (const {state, come} of engagementLifecycleStages) {
       await come(t, office)
       t.is((await loadEngagementState(office)).state, state)
       await readable(office, state)
@@ -38,12 +38,12 @@ quick(test)(
 
 test('attempting an audit workflow step too early is rejected in every status, and users who are allowed to take that step are told why', async (t) => {
   const office = await engagementOffice(t)
-  const states = engagementWalkStages.map(({state}) => state)
+  const states = engagementLifecycleStages.map(({state}) => state)
   const before = (one: EngagementState, other: EngagementState) => states.indexOf(one) < states.indexOf(other)
-  for (const {state, come} of engagementWalkStages) {
+  for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
     const {version} = await loadEngagementState(office)
-    for (const early of prematureSteps.filter(({from}) => before(state, from)))
+    for (const early of engagementStepsToTryEarly.filter(({from}) => before(state, from)))
       for (const who of Object.keys(office.people) as EngagementUser[])
         await refuses(early, who, state, String(version))
     t.deepEqual(await loadEngagementState(office), {state, version} as never, 'nothing of it stands')

@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {auditOffice} from '../../../../support/audit/audit-office.ts'
-import {engagementOffice, engagementWalkStages} from '../../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, engagementOffice} from '../../../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {positionInput} from '../../../../support/personnel/positions.ts'
@@ -20,7 +20,7 @@ const post = async ({deps}: Office, unitId: string, title: string) =>
 test('audit letters have space for the Garuda emblem, show their number, and address the agency’s head by title', async (t) => {
   const office = await engagementOffice(t)
   await post(office, office.agency, 'คลังจังหวัด')
-  for (const {state, come} of engagementWalkStages) {
+  for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
     if (state === 'response') break
   }

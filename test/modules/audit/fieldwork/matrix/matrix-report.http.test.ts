@@ -1,5 +1,5 @@
 import test from 'ava'
-import {loadStarterEntries} from '#modules/audit/fieldwork/matrix/library/library.ts'
+import {loadBuiltInRiskControls} from '#modules/audit/fieldwork/matrix/library/library.ts'
 import {matrixTemplateFields} from '#modules/audit/fieldwork/matrix/matrix.fields.ts'
 import {pickMatrixRowContent} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import {parseFields} from '#web'
@@ -7,8 +7,8 @@ import {fetchPageText} from '../../../../support/answers.ts'
 import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
   type EngagementOffice,
+  engagementLifecycleStages,
   engagementOffice,
-  engagementWalkStages,
   submitLinkedForm,
 } from '../../../../support/audit/engagement-walk.ts'
 import {matrixRowInput, noControlInput, readMatrixRows} from '../../../../support/audit/matrices.ts'
@@ -36,7 +36,7 @@ test('the engagement plan prints the whole risk matrix; the draft and final repo
   const {engagement, people, made} = office
   const {auditor, chief, governor, contact, head, hr, administrator} = people
   const matrix = `${engagement}/matrix`
-  for (const {state, come} of engagementWalkStages.slice(0, -1)) {
+  for (const {state, come} of engagementLifecycleStages.slice(0, -1)) {
     await come(t, office)
     if (state === 'notified') for (const each of rows) await postAccepted(t, auditor, `${matrix}/rows`, each)
     if (state !== 'draft-report') continue
@@ -84,7 +84,7 @@ test('a control test result must be reviewed again when its finding is withdrawn
   const report = `${engagement}/report`
   const record = async (at: number, result: string, resultNote: string) =>
     submitLinkedForm(t, auditor, (await readMatrixRows(auditor, matrix))[at]?.record ?? null, {result, resultNote})
-  for (const {state, come} of engagementWalkStages.slice(0, 6)) {
+  for (const {state, come} of engagementLifecycleStages.slice(0, 6)) {
     await come(t, office)
     if (state === 'notified') for (const each of rows) await postAccepted(t, auditor, `${matrix}/rows`, each)
     if (state !== 'draft-report') continue
@@ -116,7 +116,7 @@ test('a control test result must be reviewed again when its finding is withdrawn
 quick(test)(
   'every starter entry of the risk and control library passes form validation unchanged, and cites no law',
   (t) => {
-    const all = loadStarterEntries()
+    const all = loadBuiltInRiskControls()
     t.is(new Set(all.map(({id}) => id)).size, all.length)
     t.is(new Set(all.map(({risk}) => risk)).size, all.length)
     for (const each of all) {

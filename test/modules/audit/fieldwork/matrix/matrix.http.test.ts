@@ -1,15 +1,15 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {loadConductRows} from '#modules/audit'
+import {loadAuditUnitWorkRecords} from '#modules/audit'
 import {maxMatrixRows} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import type {TestResponse} from '../../../../support/app.ts'
 import {idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
 import {
-  engagementWithMatrix,
   matrixRowInput,
   noControlInput,
   readMatrixRows,
+  setUpEngagementWithRiskMatrix,
 } from '../../../../support/audit/matrices.ts'
 import {
   createPeerReviewer,
@@ -27,7 +27,7 @@ const inFieldwork = {state: 'fieldwork', notifiedOn: '2027-01-04', startedOn: '2
 const failed = {result: 'failed', resultNote: 'พบการแบ่งซื้อ 4 ครั้ง'}
 
 test('all errors of a matrix row are reported together, and a risk cannot be listed both with and without a control', async (t) => {
-  const {aide, matrix, add, rows} = await engagementWithMatrix(t)
+  const {aide, matrix, add, rows} = await setUpEngagementWithRiskMatrix(t)
   const wrong = async (more: Record<string, string | string[]>) =>
     fieldsIn(await aide.client.postJson(`${matrix}/rows`, matrixRowInput(more))).sort()
   t.deepEqual(await wrong({risk: '', likelihood: '6', control: '', frequency: 'x'}), [
@@ -51,7 +51,7 @@ test('all errors of a matrix row are reported together, and a risk cannot be lis
 })
 
 test('when two users edit one matrix row at once, the conflict page shows both texts', async (t) => {
-  const {head, aide, add} = await engagementWithMatrix(t)
+  const {head, aide, add} = await setUpEngagementWithRiskMatrix(t)
   const one = await add()
   await postAccepted(t, aide, `${one}/edit`, matrixRowInput({test: 'ของปิติ', version: '1'}))
   const {status, text} = await head.client.post(`${one}/edit`, matrixRowInput({test: 'ของนภา', version: '1'}))
@@ -59,7 +59,7 @@ test('when two users edit one matrix row at once, the conflict page shows both t
 })
 
 test('matrix rows and procedures link to each other, and deleting one keeps the other', async (t) => {
-  const {aide, base, add, rows, programme} = await engagementWithMatrix(t)
+  const {aide, base, add, rows, programme} = await setUpEngagementWithRiskMatrix(t)
   const one = await add()
   const other = await add({risk: 'ราคาสูง'})
   await programme()
@@ -75,7 +75,7 @@ test('matrix rows and procedures link to each other, and deleting one keeps the 
 })
 
 test('editing the risk and control matrix invalidates the work programme’s sign-off, but recording test results or linking findings does not', async (t) => {
-  const {head, aide, base, address: path, add, programme, approve, bring} = await engagementWithMatrix(t)
+  const {head, aide, base, address: path, add, programme, approve, bring} = await setUpEngagementWithRiskMatrix(t)
   const state = async () => (await readPageJson(head, base)).state.label
   const one = await add()
   await programme()
@@ -100,7 +100,7 @@ test('editing the risk and control matrix invalidates the work programme’s sig
 })
 
 test('deleting all rows of an approved risk and control matrix is an unapproved change, which blocks submitting the audit report', async (t) => {
-  const {head, aide, address, add, programme, approve, bring} = await engagementWithMatrix(t)
+  const {head, aide, address, add, programme, approve, bring} = await setUpEngagementWithRiskMatrix(t)
   const one = await add(noControlInput)
   await programme()
   await approve()
@@ -110,7 +110,7 @@ test('deleting all rows of an approved risk and control matrix is an unapproved 
 })
 
 test('a programme signed without a matrix stays signed, and no later step requires a matrix', async (t) => {
-  const {deps, head, aide, aideId, base, address: path, approve, bring} = await engagementWithMatrix(t)
+  const {deps, head, aide, aideId, base, address: path, approve, bring} = await setUpEngagementWithRiskMatrix(t)
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await approve()
   const {content} = await deps.db.selectFrom('signOff').select('content').executeTakeFirstOrThrow()
@@ -128,7 +128,8 @@ test('a programme signed without a matrix stays signed, and no later step requir
 })
 
 test('the author of a matrix row cannot approve the programme; a peer reviewer can, without seeing any findings', async (t) => {
-  const {deps, head, aide, base, address, matrix, engagement, add, programme, bring} = await engagementWithMatrix(t)
+  const {deps, head, aide, base, address, matrix, engagement, add, programme, bring} =
+    await setUpEngagementWithRiskMatrix(t)
   const one = await add({}, head)
   await programme()
   await postAccepted(t, aide, `${base}/submission`)
@@ -151,7 +152,7 @@ test('the author of a matrix row cannot approve the programme; a peer reviewer c
 })
 
 test('a control’s test result can be recorded only during fieldwork by a team member without a conflict of interest, and lapses if the control is changed', async (t) => {
-  const {deps, staff, unit, head, aide, address: path, add, rows, bring} = await engagementWithMatrix(t)
+  const {deps, staff, unit, head, aide, address: path, add, rows, bring} = await setUpEngagementWithRiskMatrix(t)
   const one = await add()
   const bare = await add({risk: 'ราคาสูง', ...noControlInput})
   const record = async (who: typeof aide, at = one) =>
@@ -183,7 +184,7 @@ test('a control’s test result can be recorded only during fieldwork by a team 
 })
 
 test('matrix rows and findings link to each other, but only within one engagement', async (t) => {
-  const {deps, head, aide, unit, agency, matrix, add, rows, bring} = await engagementWithMatrix(t)
+  const {deps, head, aide, unit, agency, matrix, add, rows, bring} = await setUpEngagementWithRiskMatrix(t)
   const one = await add()
   const other = await add({risk: 'ราคาสูง'})
   await bring(inFieldwork)
@@ -208,7 +209,7 @@ test('matrix rows and findings link to each other, but only within one engagemen
 })
 
 test('an earlier engagement’s matrix is copied with its procedures and new due dates, without results, and never from a cancelled engagement', async (t) => {
-  const {deps, head, aide, unit, agency, id, add, programme, bring} = await engagementWithMatrix(t)
+  const {deps, head, aide, unit, agency, id, add, programme, bring} = await setUpEngagementWithRiskMatrix(t)
   const one = await add()
   await add({risk: 'ราคาสูง', test: 'เทียบราคา'})
   await programme()
@@ -245,7 +246,7 @@ test('an earlier engagement’s matrix is copied with its procedures and new due
 })
 
 test('the risk and control library has starter entries by subject, which the audit unit can adapt and extend', async (t) => {
-  const {head, aide, staff, matrix, add, rows} = await engagementWithMatrix(t)
+  const {head, aide, staff, matrix, add, rows} = await setUpEngagementWithRiskMatrix(t)
   const library = '/audit/matrix-library'
   const subject = 'เงินยืมราชการ'
   const asked = `?subject=${encodeURIComponent(subject)}`
@@ -285,9 +286,9 @@ test('the risk and control library has starter entries by subject, which the aud
 })
 
 test('an audit’s risk assessment is complete with either a risk and control matrix or a text description, and a consulting engagement offers no matrix', async (t) => {
-  const {deps, head, unit, matrix, add, bring} = await engagementWithMatrix(t)
+  const {deps, head, unit, matrix, add, bring} = await setUpEngagementWithRiskMatrix(t)
   const assessed = async () =>
-    Number((await loadConductRows(deps.db, unit, '2026-10-01', '2027-01-15')).engagements[0]?.risks)
+    Number((await loadAuditUnitWorkRecords(deps.db, unit, '2026-10-01', '2027-01-15')).engagements[0]?.risks)
   t.is(await assessed(), 1)
   await bring({risks: null})
   t.is(await assessed(), 0)
@@ -299,7 +300,7 @@ test('an audit’s risk assessment is complete with either a risk and control ma
 })
 
 onceOf(test)('a matrix of 200 rows takes as many queries as one row, and rejects further rows', async (t) => {
-  const {deps, aide, matrix, add} = await engagementWithMatrix(t)
+  const {deps, aide, matrix, add} = await setUpEngagementWithRiskMatrix(t)
   await add()
   const counted = countQueries(deps)
   const asked = async () => {

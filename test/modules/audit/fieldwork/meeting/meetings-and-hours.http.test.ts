@@ -2,11 +2,11 @@ import test from 'ava'
 import {formatHours, formatWorkDays} from '#modules/audit/planning/schedule/work-hours.ts'
 import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
-import {auditMeetingInput, engagementWithTeam} from '../../../../support/audit/programmes.ts'
+import {auditMeetingInput, setUpEngagementWithTeam} from '../../../../support/audit/programmes.ts'
 import {quick} from '../../../../support/marks.ts'
 
 test('opening and closing meetings are recorded and printed, and a concurrent edit gets a conflict', async (t) => {
-  const {head, aide, address: path} = await engagementWithTeam(t)
+  const {head, aide, address: path} = await setUpEngagementWithTeam(t)
   const base = `${path}/meetings`
   const wrong = await aide.client.post(base, auditMeetingInput({heldOn: '20/1/2570', attendees: ''}))
   t.is(wrong.status, 422)
@@ -30,7 +30,7 @@ test('opening and closing meetings are recorded and printed, and a concurrent ed
 })
 
 test('auditors record their own time in quarter hours, the chief auditor records anyone’s, and totals are compared with the plan', async (t) => {
-  const {head, headId, aide, aideId, address: path} = await engagementWithTeam(t)
+  const {head, headId, aide, aideId, address: path} = await setUpEngagementWithTeam(t)
   const base = `${path}/hours`
   const hours = (more: Record<string, string> = {}) => ({
     officialId: '',
@@ -66,7 +66,7 @@ test('auditors record their own time in quarter hours, the chief auditor records
 })
 
 test('a time entry older than thirty days cannot be removed', async (t) => {
-  const {aide, address: path} = await engagementWithTeam(t, {today: '2027-03-15'})
+  const {aide, address: path} = await setUpEngagementWithTeam(t, {today: '2027-03-15'})
   const base = `${path}/hours`
   await postAccepted(t, aide, base, {workedOn: '10/2/2570', hours: '1', what: 'วางแผน'})
   const {items} = await readPageJson(aide, base)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {can} from '#core'
 import {newId} from '#lib'
-import {addresses} from '../../../../support/addresses.ts'
+import {accessByRoute} from '../../../../support/addresses.ts'
 import {resubmitForm} from '../../../../support/audit/audit-corrections.ts'
 import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
@@ -72,39 +72,43 @@ test('a peer reviewer sees the assigned engagement and no other', async (t) => {
   for (const path of [other, `${other}/team`, `${other}/plan`]) t.is((await peer.client.get(path)).status, 404, path)
 })
 
-onceOf(test)('an external peer reviewer can open only the pages needed for the assigned audit, and can make no change except reviewing', async (t) => {
-  const {chief, peer, name, engagement, other} = await office(t)
-  await name(peer)
-  const mine = [
-    '/audit/engagements',
-    '/audit/engagements/filters',
-    '/audit/engagements/:id',
-    '/audit/engagements/:id/team',
-  ]
-  const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|ledgers)/
-  // The engagement's other pages that a peer reviewer may read.
-  const beside =
-    /^GET \/audit\/engagements\/:id\/(plan\/print|notice\/print|matrix|matrix\/print|meetings|hours|referrals)$/
-  const found: string[] = []
-  let openToChief = 0
-  for (const [address, may] of Object.entries(addresses)) {
-    const [method = '', path = ''] = address.split(' ')
-    if (may === 'public' || may === 'everybody' || mine.includes(path) || reviewed.test(path) || beside.test(address))
-      continue
-    const of = (id: string) => path.replace(':id', id).replace(/:\w+/g, () => newId())
-    for (const target of path.startsWith('/audit/engagements/:id')
-      ? [of(idFromPath(engagement)), of(idFromPath(other))]
-      : [of(newId())]) {
-      const {status} = method === 'GET' ? await peer.client.get(target) : await peer.client.post(target, {version: '1'})
-      if (method === 'GET' && (await chief.client.get(target)).status === 200) openToChief++
-      if (status < 400 || status > 499) found.push(`${method} ${target} ${status}`)
-      if (method === 'POST' && status !== 403 && status !== 404) found.push(`${method} ${target} ${status}`)
+onceOf(test)(
+  'an external peer reviewer can open only the pages needed for the assigned audit, and can make no change except reviewing',
+  async (t) => {
+    const {chief, peer, name, engagement, other} = await office(t)
+    await name(peer)
+    const mine = [
+      '/audit/engagements',
+      '/audit/engagements/filters',
+      '/audit/engagements/:id',
+      '/audit/engagements/:id/team',
+    ]
+    const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|ledgers)/
+    // The engagement's other pages that a peer reviewer may read.
+    const beside =
+      /^GET \/audit\/engagements\/:id\/(plan\/print|notice\/print|matrix|matrix\/print|meetings|hours|referrals)$/
+    const found: string[] = []
+    let openToChief = 0
+    for (const [address, may] of Object.entries(accessByRoute)) {
+      const [method = '', path = ''] = address.split(' ')
+      if (may === 'public' || may === 'everybody' || mine.includes(path) || reviewed.test(path) || beside.test(address))
+        continue
+      const of = (id: string) => path.replace(':id', id).replace(/:\w+/g, () => newId())
+      for (const target of path.startsWith('/audit/engagements/:id')
+        ? [of(idFromPath(engagement)), of(idFromPath(other))]
+        : [of(newId())]) {
+        const {status} =
+          method === 'GET' ? await peer.client.get(target) : await peer.client.post(target, {version: '1'})
+        if (method === 'GET' && (await chief.client.get(target)).status === 200) openToChief++
+        if (status < 400 || status > 499) found.push(`${method} ${target} ${status}`)
+        if (method === 'POST' && status !== 403 && status !== 404) found.push(`${method} ${target} ${status}`)
+      }
     }
-  }
-  t.deepEqual(found, [])
-  t.true(openToChief > 60, `${openToChief} of the refused pages exist`)
-  t.is((await peer.client.get(engagement)).status, 200)
-})
+    t.deepEqual(found, [])
+    t.true(openToChief > 60, `${openToChief} of the refused pages exist`)
+    t.is((await peer.client.get(engagement)).status, 200)
+  },
+)
 
 test('a peer reviewer cannot see the impairments of the unit’s auditors', async (t) => {
   const {peer, name, auditor, engagement} = await office(t)

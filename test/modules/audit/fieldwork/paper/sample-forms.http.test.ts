@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readTable} from '#lib/tables'
-import {populationForm, populationFromTable} from '#modules/audit/fieldwork/paper/sample-params.ts'
+import {buildPopulationImportForm, populationFromTable} from '#modules/audit/fieldwork/paper/sample-params.ts'
 import {workingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
@@ -37,8 +37,10 @@ async function desk(t: ExecutionContext) {
 }
 
 const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>
-  populationFromTable(readTable(applyTableLayouts(table, forms), populationForm(heading), {today: '2026-12-01'}), '')
-    .lines
+  populationFromTable(
+    readTable(applyTableLayouts(table, forms), buildPopulationImportForm(heading), {today: '2026-12-01'}),
+    '',
+  ).lines
 
 once(
   'an uploaded workbook in any layout gives the same audit sample as pasting its items as text, after the user confirms which rows are skipped',
@@ -96,7 +98,9 @@ quick(test)(
   'a single-column first sheet is used even if a wider sheet follows, and a warning names the other sheet',
   (t) => {
     const list = applyTableLayouts({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
-    const table = readTable([...list, ...applyTableLayouts(register, [])], populationForm(''), {today: '2026-12-01'})
+    const table = readTable([...list, ...applyTableLayouts(register, [])], buildPopulationImportForm(''), {
+      today: '2026-12-01',
+    })
     t.is(populationFromTable(table, 'ก').source, 'ก · ฎีกา')
     t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
   },

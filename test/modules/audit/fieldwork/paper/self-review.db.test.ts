@@ -11,7 +11,7 @@ import {
 } from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
 import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import {createWorkingPaper, editWorkingPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
-import {paperSelfCheckItems} from '#modules/audit/fieldwork/paper/working-paper.ts'
+import {workingPaperSelfReviewChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
 import {createExternalPeer, workingPaperInput, workingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {propertyRunCount} from '../../../../support/database.ts'
 
@@ -114,7 +114,7 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
             }),
           sign: (tx) => signWorkingPaper(tx, engagementId, id, {version}),
           review: (tx) =>
-            reviewWorkingPaper(tx, engagementId, id, {version, note: null, checklist: paperSelfCheckItems}),
+            reviewWorkingPaper(tx, engagementId, id, {version, note: null, checklist: workingPaperSelfReviewChecklist}),
           note: (tx) => addReviewNote(tx, engagementId, id, {note: 'ถาม'}),
           answer: (tx) =>
             answerReviewNote(tx, engagementId, id, note?.id ?? '', {answer: 'ตอบ', version: note?.version ?? 0}),
@@ -138,7 +138,7 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
         const last = signatures.at(-1)
         seen.add(last?.way ?? '')
         if (last?.way === 'second-look') {
-          t.deepEqual(JSON.parse(last.checklist ?? '[]'), [...paperSelfCheckItems])
+          t.deepEqual(JSON.parse(last.checklist ?? '[]'), [...workingPaperSelfReviewChecklist])
           const open = await deps.db.selectFrom('account').select('id').where('closedAt', 'is', null).execute()
           for (const each of [auditor, chief])
             if (open.some((account) => account.id === each.accountId))

@@ -8,7 +8,7 @@ import {
   workingPaperOffice,
 } from '../../../../support/audit/working-papers.ts'
 import {countQueries} from '../../../../support/queries.ts'
-import {rowOpening} from '../../../../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../../../../support/tasks.ts'
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
   const {auditor, chief, papers, paper, sign, review, read} = await workingPaperOffice(t)
@@ -23,7 +23,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
       ({label, href}: {label: string; href: string}) => tile.label.test(label) && href === tile.href,
     )
   t.true(await isTold(chief))
-  t.regex(await rowOpening(chief.client, path), /A-1/)
+  t.regex(await findTodayTaskLinkingTo(chief.client, path), /A-1/)
   t.false(await isTold(auditor), 'his own')
   const waiting = await read(chief, path)
   t.deepEqual(

@@ -5,9 +5,9 @@ import {depsWithDatabase, serve} from '../../../../support/app.ts'
 import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
   createPeerReviewer,
-  engagementWithTeam,
   openTestEngagement,
   procedureInput,
+  setUpEngagementWithTeam,
   writeEngagementFixture,
 } from '../../../../support/audit/programmes.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
@@ -38,7 +38,7 @@ async function review(
 }
 
 test('procedures can be added, reordered and marked as not done, and a procedure with a working paper cannot be deleted', async (t) => {
-  const {deps, head, aide, aideId, base, engagement, unit} = await engagementWithTeam(t)
+  const {deps, head, aide, aideId, base, engagement, unit} = await setUpEngagementWithTeam(t)
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId, dueOn: '30/1/2570'}))
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({subject: 'เงินยืม', dueOn: '10/1/2570'}))
   const [first, second] = await items(aide, base)
@@ -87,7 +87,7 @@ test('procedures can be added, reordered and marked as not done, and a procedure
 })
 
 test('an engagement’s history names the edited procedure and shows only the changed fields', async (t) => {
-  const {aide, address, base} = await engagementWithTeam(t)
+  const {aide, address, base} = await setUpEngagementWithTeam(t)
   await postAccepted(t, aide, `${base}/procedures`, procedureInput())
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({subject: 'เงินยืม'}))
   const second = (await items(aide, base))[1]
@@ -98,7 +98,7 @@ test('an engagement’s history names the edited procedure and shows only the ch
 })
 
 test('when two users edit one procedure at once, the conflict page shows both texts', async (t) => {
-  const {head, aide, base} = await engagementWithTeam(t)
+  const {head, aide, base} = await setUpEngagementWithTeam(t)
   await postAccepted(t, aide, `${base}/procedures`, procedureInput())
   const [row] = await items(aide, base)
   await postAccepted(
@@ -118,7 +118,7 @@ test('when two users edit one procedure at once, the conflict page shows both te
 })
 
 test('all errors of a procedure are reported together, and its assignee must be a team member', async (t) => {
-  const {deps, aide, unit, base} = await engagementWithTeam(t)
+  const {deps, aide, unit, base} = await setUpEngagementWithTeam(t)
   const wrong = await aide.client.post(
     `${base}/procedures`,
     procedureInput({subject: '', purpose: '', what: '', dueOn: 'x'}),
@@ -132,7 +132,7 @@ test('all errors of a procedure are reported together, and its assignee must be 
 })
 
 test('a co-author cannot approve a work programme, and no self-check is allowed while a colleague can review it', async (t) => {
-  const {head, aide, aideId, base, notify, state} = await engagementWithTeam(t)
+  const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   t.is((await head.client.post(`${base}/review`, {content: '', note: ''})).status, 409, 'not submitted yet')
@@ -170,7 +170,7 @@ test('a co-author cannot approve a work programme, and no self-check is allowed 
 })
 
 test('a reviewer returns a programme with a comment, which stays visible until the next version is submitted', async (t) => {
-  const {head, aide, aideId, base, notify, state} = await engagementWithTeam(t)
+  const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await postAccepted(t, aide, `${base}/submission`)
@@ -213,7 +213,7 @@ test('a reviewer returns a programme with a comment, which stays visible until t
 })
 
 test('changing a procedure’s assignee or due date needs no new sign-off, and approving outdated content is rejected', async (t) => {
-  const {head, aide, aideId, headId, base, notify} = await engagementWithTeam(t)
+  const {head, aide, aideId, headId, base, notify} = await setUpEngagementWithTeam(t)
   await notify()
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await postAccepted(t, aide, `${base}/submission`)
@@ -233,7 +233,7 @@ test('changing a procedure’s assignee or due date needs no new sign-off, and a
 })
 
 test('a programme approved with an unassigned procedure takes effect as soon as the procedure is assigned', async (t) => {
-  const {head, aide, aideId, base, notify, state} = await engagementWithTeam(t)
+  const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
   await postAccepted(t, aide, `${base}/procedures`, procedureInput())
   await postAccepted(t, aide, `${base}/submission`)
@@ -247,7 +247,7 @@ test('a programme approved with an unassigned procedure takes effect as soon as 
 })
 
 test('a programme approved before the audit notice was sent is put into effect manually afterwards', async (t) => {
-  const {head, aide, aideId, base, notify, state} = await engagementWithTeam(t)
+  const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await postAccepted(t, aide, `${base}/submission`)
   await review(t, head, base)
@@ -259,7 +259,7 @@ test('a programme approved before the audit notice was sent is put into effect m
 })
 
 test('a sole auditor can self-check a programme only after the waiting period, and must complete the whole checklist', async (t) => {
-  const {deps, head, headId, base, notify, state} = await engagementWithTeam(t, {alone: true})
+  const {deps, head, headId, base, notify, state} = await setUpEngagementWithTeam(t, {alone: true})
   await notify()
   await postAccepted(t, head, `${base}/procedures`, procedureInput({officialId: headId}))
   await postAccepted(t, head, `${base}/submission`)
@@ -282,7 +282,7 @@ test('a sole auditor can self-check a programme only after the waiting period, a
 })
 
 test('a sole auditor’s programme is reviewed by a peer reviewer, who can read only that engagement', async (t) => {
-  const office = await engagementWithTeam(t, {alone: true})
+  const office = await setUpEngagementWithTeam(t, {alone: true})
   const {deps, head, headId, base, notify, state, engagement, unit, agency} = office
   const other = await openTestEngagement(deps, head.caller, unit, agency, 'งานอื่น')
   await notify()
@@ -314,7 +314,7 @@ test('a sole auditor’s programme is reviewed by a peer reviewer, who can read 
 })
 
 test('an auditor who worked at the agency within the past year cannot review its programme, and the page gives the reason', async (t) => {
-  const {deps, head, headId, aide, aideId, agency, base, notify, state} = await engagementWithTeam(t)
+  const {deps, head, headId, aide, aideId, agency, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
   await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await postAccepted(t, aide, `${base}/submission`)
@@ -331,7 +331,7 @@ test('an auditor who worked at the agency within the past year cannot review its
 })
 
 test('the work programme is hidden from the auditee and HR, and is read-only for auditors outside the team', async (t) => {
-  const {deps, aide, staff, unit, agency, base, address: path} = await engagementWithTeam(t)
+  const {deps, aide, staff, unit, agency, base, address: path} = await setUpEngagementWithTeam(t)
   await postAccepted(t, aide, `${base}/procedures`, procedureInput())
   const agencySide = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
@@ -351,7 +351,7 @@ test('the work programme is hidden from the auditee and HR, and is read-only for
 })
 
 test('library procedures can be searched by subject and added to a programme, and the previous programme is copied in one step', async (t) => {
-  const {deps, head, aide, aideId, unit, agency, base} = await engagementWithTeam(t)
+  const {deps, head, aide, aideId, unit, agency, base} = await setUpEngagementWithTeam(t)
   const library = '/audit/procedures'
   await postAccepted(t, head, library, procedureInput({subject: 'ยานพาหนะ'}))
   await postAccepted(t, head, library, procedureInput({subject: 'เงินยืม', what: 'ตรวจทะเบียนคุมเงินยืม'}))
@@ -385,7 +385,7 @@ test('library procedures can be searched by subject and added to a programme, an
 })
 
 test('copying an audit procedure to the library or to a later audit clears its description of the population to be tested', async (t) => {
-  const {deps, head, unit, agency, base} = await engagementWithTeam(t)
+  const {deps, head, unit, agency, base} = await setUpEngagementWithTeam(t)
   await postAccepted(t, head, `${base}/procedures`, procedureInput())
   const [own] = await items(head, base)
   t.is(own?.population, 'สัญญา 120 ฉบับ')
@@ -399,7 +399,7 @@ test('copying an audit procedure to the library or to a later audit clears its d
 })
 
 test('a programme with a hundred more procedures takes no more queries', async (t) => {
-  const {deps, aide, base, engagement} = await engagementWithTeam(t)
+  const {deps, aide, base, engagement} = await setUpEngagementWithTeam(t)
   const counted = countQueries(deps)
   const asked = async () => {
     counted.reset()
@@ -428,7 +428,7 @@ test('a programme with a hundred more procedures takes no more queries', async (
 })
 
 test('an audit procedure in the library can be edited, withdrawn and restored', async (t) => {
-  const {head} = await engagementWithTeam(t)
+  const {head} = await setUpEngagementWithTeam(t)
   const library = '/audit/procedures'
   await postAccepted(t, head, library, procedureInput({subject: 'ยานพาหนะ'}))
   const [{id}] = (await readPageJson(head, library)).items

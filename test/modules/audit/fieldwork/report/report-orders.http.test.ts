@@ -1,12 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {resubmitForm} from '../../../../support/audit/audit-corrections.ts'
 import {pageText} from '../../../../support/audit/audit-figures.ts'
-import {giveOrdersInput, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  idFromPath,
+  instructionDecisionInput,
+  postAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
 import {readFormVersion, submitWithTextFile} from '../../../../support/external-findings.ts'
-import {alertTexts} from '../../../../support/services/alerts.ts'
-import {paperSignatureActions} from '../../../../support/services/pen.ts'
+import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
+import {createPaperSignatureActions} from '../../../../support/services/pen.ts'
 
 const ofAgency = (finding: string) => `/audits/findings/${idFromPath(finding)}`
 
@@ -33,9 +38,9 @@ async function proposed(t: ExecutionContext) {
     ...office,
     ...{second, head, paper, propose},
     notice: `/audits/${idFromPath(address)}`,
-    pen: paperSignatureActions(t, chief.client, paper, governor.accountId),
+    pen: createPaperSignatureActions(t, chief.client, paper, governor.accountId),
     printed: (page: string) => pageText(chief.client, `${report}/${page}`),
-    alerts: async () => (await alertTexts(governor.client)).join(),
+    alerts: async () => (await readOpenAlertTexts(governor.client)).join(),
     turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
     days: () => Promise.all([finding, second].map(async (each) => (await office.rowOf(each)).dueOn)),
     async extend(newDueOn: string) {
@@ -65,7 +70,7 @@ test('the report prints each order as one paragraph, and shows the order’s due
 
 test('an amended report and its covering letter show an extended deadline, and order no action on a closed finding', async (t) => {
   const {chief, governor, report, paper, propose, printed, days, extend, verify, close, turnTo} = await proposed(t)
-  await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   await extend('31/8/2570')
   await verify()
   await close()
@@ -76,7 +81,7 @@ test('an amended report and its covering letter show an extended deadline, and o
   await resubmitForm(t, chief, edit, {
     findings: (await readPageJson(chief, edit)).form.fields.findings.options[0].value,
   })
-  await postAccepted(t, governor, `${await propose()}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-08-31', '2027-05-31'])
   for (const text of [await printed('print'), await printed('letter')]) {
     t.regex(text, /ขยายเวลาถึงวันที่ 31 สิงหาคม.*ข้อ 2 ข้อตรวจพบที่ 2 ยุติการติดตามแล้ว.{0,60}60,500/)
@@ -113,7 +118,10 @@ test('an order whose due date had already passed when it was signed does not cha
 
 test('the chief auditor can record a due date that the governor wrote in a comment, even if that date has passed', async (t) => {
   const {chief, governor, head, notice, report, paper, propose, printed, alerts, days, turnTo} = await proposed(t)
-  await postAccepted(t, governor, `${paper}/signature`, {...giveOrdersInput, words: 'ข้อ 2 ให้เสร็จภายใน 15 มีนาคม'})
+  await postAccepted(t, governor, `${paper}/signature`, {
+    ...instructionDecisionInput,
+    words: 'ข้อ 2 ให้เสร็จภายใน 15 มีนาคม',
+  })
   for (const path of [paper, report, `${report}/letter`])
     t.regex(await pageText(chief.client, path), /กำหนดวันแล้วเสร็จเป็นวันอื่น/)
   turnTo('2027-04-01')
@@ -132,7 +140,7 @@ test('the chief auditor can record a due date that the governor wrote in a comme
   t.is((await chief.client.post(recordDay, {writtenDay: '16/3/2570', reason: 'แก้'})).status, 404)
   const ofDraft = (await readPageJson(chief, report)).orders[0].edit.replace(/edit$/, 'day')
   t.is((await chief.client.post(ofDraft, {writtenDay: '16/3/2570', reason: 'แก้'})).status, 409)
-  await postAccepted(t, governor, `${await propose()}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-02-12', '2027-03-15'])
 })
 

@@ -1,8 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {auditMail} from '#modules/audit/fieldwork/report/distribution.mail.ts'
+import {auditDocumentEmailSource} from '#modules/audit/fieldwork/report/distribution.mail.ts'
 import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.ts'
-import {giveOrdersInput, postAccepted, readPageJson, takeNoteInput} from '../../../../support/audit/audit-plans.ts'
+import {
+  acknowledgeDecisionInput,
+  instructionDecisionInput,
+  postAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {insertTestWorkingPaper, writeFixture} from '../../../../support/audit/findings.ts'
 import {findingResponseInput} from '../../../../support/audit/follow-up.ts'
 import {insertTestLedger} from '../../../../support/audit/ledgers.ts'
@@ -89,7 +94,10 @@ async function decided(t: ExecutionContext, outcome: Record<string, string>) {
 }
 
 test('the covering letter contains the governor’s orders, and no longer changes once it is sent to the auditee', async (t) => {
-  const {auditor, stranger, report, letter, sends, bring} = await decided(t, {...giveOrdersInput, words: 'ให้เร่งรัด'})
+  const {auditor, stranger, report, letter, sends, bring} = await decided(t, {
+    ...instructionDecisionInput,
+    words: 'ให้เร่งรัด',
+  })
   t.is((await readPageJson(auditor, report)).coveringLetter, letter)
   t.is((await stranger.client.get(letter)).status, 404)
   t.regex(await fetchPageText(auditor, letter), /เรียน \S*คลัง\S+, \S*ที่ดิน.*สิ่งที่ส่งมาด้วย.*ให้เรียกเงินคืน.*31 มีนาคม.*ให้เร่งรัด/)
@@ -102,7 +110,7 @@ test('the covering letter contains the governor’s orders, and no longer change
 })
 
 test('a mistyped covering letter number is corrected in the distribution list, and an amended report needs a new letter', async (t) => {
-  const {auditor, chief, governor, address, report, letter, sends, sendsUp} = await decided(t, giveOrdersInput)
+  const {auditor, chief, governor, address, report, letter, sends, sendsUp} = await decided(t, instructionDecisionInput)
   await sends('มห 2')
   await sends('มห 20')
   await postAccepted(t, auditor, (await readPageJson(auditor, `${address}/distribution`)).papers[2].rows[0].mistake, {
@@ -110,14 +118,16 @@ test('a mistyped covering letter number is corrected in the distribution list, a
   })
   await postAccepted(t, chief, `${report}/revision`, {reason: 'แก้บทสรุป'})
   t.is((await readPageJson(auditor, letter)).letter, 'มห 20')
-  await postAccepted(t, governor, `${await sendsUp()}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${await sendsUp()}/signature`, instructionDecisionInput)
   t.like(await readPageJson(auditor, letter), {letter: null, enclosed: 'รายงานผลการตรวจสอบ ฉบับที่ 2 จำนวน 1 ชุด'})
 })
 
 test('the covering letter is emailed with the report only once the letter has a number', async (t) => {
-  const {deps, auditor, engagementId, sends} = await decided(t, giveOrdersInput)
+  const {deps, auditor, engagementId, sends} = await decided(t, instructionDecisionInput)
   async function enclosed() {
-    const report = (await auditMail.papers(deps, auditor.caller, engagementId)).find(({name}) => name === 'report')
+    const report = (await auditDocumentEmailSource.papers(deps, auditor.caller, engagementId)).find(
+      ({name}) => name === 'report',
+    )
     return (await report?.contentFor(null))?.enclosures?.length
   }
   t.is(await enclosed(), 1)
@@ -126,7 +136,7 @@ test('the covering letter is emailed with the report only once the letter has a 
 })
 
 test('an audit report’s covering letter omits the proposed corrective orders if the governor acknowledged the report without issuing them', async (t) => {
-  const {auditor, letter} = await decided(t, takeNoteInput)
+  const {auditor, letter} = await decided(t, acknowledgeDecisionInput)
   t.notRegex(await fetchPageText(auditor, letter), /สั่งการ|ให้เรียกเงินคืน|ที่ดิน/)
 })
 
@@ -144,7 +154,7 @@ test('the follow-up report lists a withdrawn finding with the reason, but exclud
 })
 
 test('the report shows the name of the chief auditor who submitted it, and the covering letter shows the name of its approver', async (t) => {
-  const {auditor, chief, governor, report, letter} = await decided(t, giveOrdersInput)
+  const {auditor, chief, governor, report, letter} = await decided(t, instructionDecisionInput)
   for (const [path, {caller}] of [
     [`${report}/print`, chief],
     [letter, governor],
@@ -180,9 +190,9 @@ test('the report begins with the audit’s origin and the proposed orders, and d
   const first = /ที่มา.*มห 1\/77.*29 มกราคม.*บทสรุปผู้บริหาร.*ให้ตั้งกรรมการ.*คณะผู้ตรวจสอบ.*ข้อตรวจพบที่ 1/s
   const signature = `${await office.sendsUp()}/signature`
   await order('มห 1/78')
-  t.is((await governor.client.post(signature, giveOrdersInput)).status, 409)
+  t.is((await governor.client.post(signature, instructionDecisionInput)).status, 409)
   await order('มห 1/77')
-  await postAccepted(t, governor, signature, giveOrdersInput)
+  await postAccepted(t, governor, signature, instructionDecisionInput)
   await order('มห 1/78')
   t.regex(await fetchPageText(auditor, `${report}/print`), first)
 })

@@ -3,11 +3,11 @@ import {transact} from '#core'
 import {newId, Refusal} from '#lib'
 import {proposeEngagementReport} from '#modules/audit/fieldwork/report/report.actions.ts'
 import {
-  giveOrdersInput,
+  acknowledgeDecisionInput,
+  instructionDecisionInput,
   postAccepted,
   readPageJson,
-  returnInput,
-  takeNoteInput,
+  returnForRevisionInput,
 } from '../../../../support/audit/audit-plans.ts'
 import {insertTestWorkingPaper, writeFixture} from '../../../../support/audit/findings.ts'
 import {
@@ -63,8 +63,11 @@ test('a report is submitted to the governor with proposed orders, and the govern
   for (const labels of [/ให้เรียกเงินคืนทั้งหมด/, /31 มีนาคม พ.ศ. 2570/, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, /12,500.50/])
     t.regex(shown.text, labels)
   await writeFixture(office.deps, (db) => db.updateTable('finding').set({title: 'แก้ภายหลัง'}).execute())
-  t.is((await governor.client.post(`${paper}/signature`, {...giveOrdersInput, outcome: 'approve'})).status, 422)
-  await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
+  t.is(
+    (await governor.client.post(`${paper}/signature`, {...instructionDecisionInput, outcome: 'approve'})).status,
+    422,
+  )
+  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   t.like(await engagement(), {state: 'follow-up', reportDecidedOn: '2027-01-15'})
   t.like(await readPageJson(auditor, report), {badge: {label: 'สั่งการแล้ว'}, ordersTitle: 'ข้อสั่งการของผู้ว่าราชการจังหวัด'})
   t.is((await rowOf(finding)).state, 'in-progress')
@@ -77,7 +80,7 @@ test('returning a report moves the engagement back to the response stage, and cr
   const office = await engagementReadyForReport(t)
   const {chief, auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
-  await postAccepted(t, governor, `${paper}/signature`, returnInput)
+  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   t.like(await engagement(), {state: 'response', reportSubmittedOn: null, atReport: null})
   const page = await readPageJson(auditor, report)
   t.deepEqual(
@@ -90,7 +93,7 @@ test('returning a report moves the engagement back to the response stage, and cr
   t.is(page.orders.length, 1)
   await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับที่สอง', rating: '', version: '1'})
   const again = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${again}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${again}/signature`, instructionDecisionInput)
   t.regex((await governor.client.get(`${report}/print?edition=1`)).text, /ฉบับแรก/)
   const steps = await office.deps.db.selectFrom('engagementStep').select('state').orderBy('id').execute()
   t.deepEqual(
@@ -108,7 +111,7 @@ test('an auditee sees the governor’s orders only after they are signed, and ne
   const seen = async () =>
     (await readPageJson(head, `/audits/${engagementId}`)).orders.map(({what}: {what: string}) => what)
   t.deepEqual(await seen(), [])
-  await postAccepted(t, governor, `${paper}/signature`, {...giveOrdersInput, words: 'เร่งภายในเดือนนี้'})
+  await postAccepted(t, governor, `${paper}/signature`, {...instructionDecisionInput, words: 'เร่งภายในเดือนนี้'})
   t.deepEqual(await seen(), ['ให้เรียกเงินคืน'])
   for (const [who, page] of [
     [head, `/audits/${engagementId}`],
@@ -125,7 +128,7 @@ test('when the governor only acknowledges an audit report, none of its proposed 
     (await readPageJson(governor, paper)).sign.form.list[0].options.map(({value}: {value: string}) => value),
     ['order', 'note', 'return'],
   )
-  await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   t.is((await engagement()).state, 'follow-up')
   t.like(await readPageJson(auditor, report), {badge: {label: 'รับทราบแล้ว'}, orders: [{what: order(agency).what}]})
   t.regex((await readPageJson(auditor, report)).ordersTitle, /ไม่ได้สั่งการ/)
@@ -214,7 +217,7 @@ test('a consulting engagement’s report contains the advice, and no follow-up s
   })
   const paper = await writeAndSubmitReport(t, office)
   t.regex((await office.governor.client.get(paper)).text, /ควรแยกหน้าที่/)
-  await postAccepted(t, office.governor, `${paper}/signature`, takeNoteInput)
+  await postAccepted(t, office.governor, `${paper}/signature`, acknowledgeDecisionInput)
   t.like(await office.engagement(), {state: 'final-report', reportDecidedOn: '2027-01-15'})
 })
 

@@ -4,8 +4,8 @@ import type {FormModel} from '#web'
 import type {Staff} from '../../../../support/audit/audit-office.ts'
 import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
+  engagementLifecycleStages,
   engagementOffice,
-  engagementWalkStages,
   loadEngagementState,
   submitLinkedForm,
   today,
@@ -20,9 +20,9 @@ type Typed = Record<string, string | string[]>
 /** Sets up an engagement and advances it to `state` through the individual step forms. */
 async function officeAt(t: ExecutionContext, state: EngagementState) {
   const office = await engagementOffice(t)
-  for (const {come} of engagementWalkStages.slice(
+  for (const {come} of engagementLifecycleStages.slice(
     0,
-    engagementWalkStages.findIndex((each) => each.state === state) + 1,
+    engagementLifecycleStages.findIndex((each) => each.state === state) + 1,
   ))
     await come(t, office)
   const ofFinding = (typed: Typed) =>

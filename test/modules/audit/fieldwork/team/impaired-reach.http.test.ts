@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {ledgerInFieldwork} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {externalFindingInput, submitWithTextFile} from '../../../../support/external-findings.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 
@@ -14,7 +14,7 @@ const others = '/audit/findings/others'
  * the case's agency.
  */
 async function inCharge(t: ExecutionContext) {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   const {auditor, agency} = office
   const finding = await postAccepted(t, auditor, others, externalFindingInput(agency))
   const tort = `${finding}/tort`
@@ -93,7 +93,7 @@ test('an auditor with a relative at an agency cannot register, correct, follow u
 })
 
 test('an impaired team member cannot import a ledger or create a working paper', async (t) => {
-  const {auditor, engagementId} = await ledgerInFieldwork(t, 'payments', [{day: '2026-03-02', amount: 1}])
+  const {auditor, engagementId} = await setUpEngagementWithLedger(t, 'payments', [{day: '2026-03-02', amount: 1}])
   const base = `/audit/engagements/${engagementId}`
   const file = {field: 'file', name: 'จ่าย.csv', bytes: Buffer.from('วันที่,จำนวนเงิน\n2/3/2569,5\n')}
   const writes = async (reference: string) => [

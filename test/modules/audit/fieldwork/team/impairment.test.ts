@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {ImpairmentTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {
-  countAuditorsWithinLookBack,
+  countAuditorsInCoolingOff,
   countUndisclosedImpairments,
   findImpairments,
   type ImpairmentRecords,
@@ -178,7 +178,7 @@ test('compliance rules receive the number of auditors in their cooling-off perio
       {id: 'd', officialId: 'one', kind: 'committee', what: 'x', agencyId: null, fromDay: '2026-12-01', toDay: null},
     ],
   })
-  t.is(countAuditorsWithinLookBack({impairments}), 2)
+  t.is(countAuditorsInCoolingOff({impairments}), 2)
   t.is(countUndisclosedImpairments({impairments}), 2)
 })
 

@@ -1,7 +1,12 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {pageText} from '../../../../support/audit/audit-figures.ts'
-import {postAccepted, readPageJson, returnInput, takeNoteInput} from '../../../../support/audit/audit-plans.ts'
+import {
+  acknowledgeDecisionInput,
+  postAccepted,
+  readPageJson,
+  returnForRevisionInput,
+} from '../../../../support/audit/audit-plans.ts'
 import {setUpApprovedPlan} from '../../../../support/audit/engagements.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
@@ -50,10 +55,10 @@ test('the annual report calculates its figures from the records, freezes them on
   await writeFixture(deps, (db) => db.updateTable('finding').set({severity: 'ต่ำ'}).execute())
   t.is((await readPageJson(chief, report)).figures.bySeverity[0].label, 'สูง', 'as it was sent up')
   t.is((await auditor.client.post(`${report}/edit`, words({version: '3'}))).status, 409)
-  await postAccepted(t, governor, `${paper}/signature`, returnInput)
+  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   t.is((await readPageJson(chief, report)).figures.bySeverity[0].label, 'ต่ำ')
   const again = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${again}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${again}/signature`, acknowledgeDecisionInput)
   t.is((await readPageJson(governor, report)).badge.label, 'รับทราบแล้ว')
   const page = await governor.client.get(report)
   t.regex(page.text, /<rect class="chart-mid" width="100%"/)
@@ -152,7 +157,7 @@ test('an annual report that the governor acknowledged before newer kinds of figu
       .set({figures: JSON.stringify(figures)})
       .execute(),
   )
-  await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   const signed = await pageText(chief.client, `${report}/print`)
   await bring({fieldworkEndedOn: '2026-11-11'})
   t.is(await pageText(chief.client, `${report}/print`), signed)

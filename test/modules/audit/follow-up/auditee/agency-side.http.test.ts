@@ -2,12 +2,12 @@ import {createConnection} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
 import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {auditedAgency, findingResponseInput} from '../../../../support/audit/follow-up.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 
 test('each line that an auditor types becomes a document request, which is marked when overdue and hidden from other agencies', async (t) => {
-  const {auditor, contact, stranger, address: path} = await auditedAgency(t)
+  const {auditor, contact, stranger, address: path} = await setUpAuditedAgency(t)
   await postAccepted(t, auditor, `${path}/requests`, ask)
   const {items} = await readPageJson(auditor, `${path}/requests`)
   t.deepEqual(
@@ -25,7 +25,7 @@ test('each line that an auditor types becomes a document request, which is marke
 })
 
 test('documents cannot be requested before the auditee is notified, or by an auditor outside the team', async (t) => {
-  const {auditor, staff, unit, bring, address: path} = await auditedAgency(t)
+  const {auditor, staff, unit, bring, address: path} = await setUpAuditedAgency(t)
   const other = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {unitId: unit})
   t.is((await other.client.post(`${path}/requests`, ask)).status, 403)
   await bring({notifiedOn: null, state: 'planned'})
@@ -34,7 +34,7 @@ test('documents cannot be requested before the auditee is notified, or by an aud
 })
 
 test('a file that the auditee has already uploaded is reported as a duplicate and not stored again', async (t) => {
-  const {auditor, contact, stranger, deps, address: path} = await auditedAgency(t)
+  const {auditor, contact, stranger, deps, address: path} = await setUpAuditedAgency(t)
   await postAccepted(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await readPageJson(contact, '/audits')).requests
   const file = (name: string, text: string) => ({field: 'files', name, bytes: Buffer.from(text)})
@@ -53,7 +53,7 @@ test('a file that the auditee has already uploaded is reported as a duplicate an
 })
 
 test('an interrupted upload stores nothing', async (t) => {
-  const {auditor, contact, deps, address: path} = await auditedAgency(t)
+  const {auditor, contact, deps, address: path} = await setUpAuditedAgency(t)
   await postAccepted(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await readPageJson(contact, '/audits')).requests
   const {hostname, port, origin} = new URL(contact.client.url)
@@ -71,7 +71,7 @@ test('an interrupted upload stores nothing', async (t) => {
 })
 
 test('a document request can be withdrawn with a reason or recorded as hand-delivered, and a conflicting second action is rejected', async (t) => {
-  const {auditor, chief, contact, address: path} = await auditedAgency(t)
+  const {auditor, chief, contact, address: path} = await setUpAuditedAgency(t)
   await postAccepted(t, auditor, `${path}/requests`, ask)
   const [first, second] = (await readPageJson(auditor, `${path}/requests`)).items
   await postAccepted(t, auditor, first.withdrawal, {reason: 'ได้จากระบบแล้ว', version: '1'})
@@ -95,7 +95,7 @@ test('a document request can be withdrawn with a reason or recorded as hand-deli
 })
 
 test('a finding is hidden from the auditee until it is issued, and from other agencies even afterwards', async (t) => {
-  const {contact, head, stranger, staff, governor, add, issued, id} = await auditedAgency(t)
+  const {contact, head, stranger, staff, governor, add, issued, id} = await setUpAuditedAgency(t)
   const draft = (await add({title: 'ร่างที่ยังไม่แจ้ง'})).split('/').at(-1)
   t.is((await contact.client.get(`/audits/findings/${draft}`)).status, 404)
   t.deepEqual((await readPageJson(head, '/audits')).findings, [])
@@ -120,7 +120,7 @@ test('a finding is hidden from the auditee until it is issued, and from other ag
 })
 
 test('the auditee contact drafts a response, and the unit head returns it with a comment and later confirms it', async (t) => {
-  const {contact, head, issued, rowOf, auditor} = await auditedAgency(t)
+  const {contact, head, issued, rowOf, auditor} = await setUpAuditedAgency(t)
   const finding = await issued()
   const path = `/audits/findings/${finding}`
   const incomplete = await contact.client.post(
@@ -149,7 +149,7 @@ test('the auditee contact drafts a response, and the unit head returns it with a
 })
 
 test('the auditee’s findings are sorted by their next due date, whether for a response or for corrective action', async (t) => {
-  const {auditor, contact, agency, issued, answered, bring} = await auditedAgency(t)
+  const {auditor, contact, agency, issued, answered, bring} = await setUpAuditedAgency(t)
   await answered(await issued({title: 'แก้ไขภายในมีนาคม', dueOn: '31/3/2570'}))
   await bring({state: 'fieldwork'})
   await issued({title: 'ชี้แจงภายใน 10 กุมภาพันธ์', dueOn: '30/6/2570'})
@@ -169,7 +169,7 @@ test('the auditee’s findings are sorted by their next due date, whether for a 
 })
 
 test('the response form ticks the confirmation box by default for the unit head, and omits it for the contact', async (t) => {
-  const {contact, head, issued} = await auditedAgency(t)
+  const {contact, head, issued} = await setUpAuditedAgency(t)
   const path = `/audits/findings/${await issued()}/response`
   const ticked = /name="confirm"[^>]* checked/
   t.regex((await head.client.get(path)).text, ticked)
@@ -182,7 +182,7 @@ test('the response form ticks the confirmation box by default for the unit head,
 })
 
 test('a unit head can respond and confirm in one step, and can revise the response only until the report is submitted', async (t) => {
-  const {head, issued, rowOf, bring} = await auditedAgency(t)
+  const {head, issued, rowOf, bring} = await setUpAuditedAgency(t)
   const finding = await issued()
   const path = `/audits/findings/${finding}`
   await postAccepted(t, head, `${path}/response`, findingResponseInput({confirm: 'yes'}))
@@ -201,7 +201,7 @@ test('a unit head can respond and confirm in one step, and can revise the respon
 })
 
 test('when an auditee is merged during an audit, its successor sees a notice of the merger and can respond', async (t) => {
-  const {staff, merge, id, issued, engagementId} = await auditedAgency(t)
+  const {staff, merge, id, issued, engagementId} = await setUpAuditedAgency(t)
   const finding = await issued()
   const into = 'สำนักงานที่ดินจังหวัดมุกดาหาร'
   await merge('สำนักงานคลังจังหวัดมุกดาหาร', into)
@@ -213,7 +213,7 @@ test('when an auditee is merged during an audit, its successor sees a notice of 
 })
 
 test('on a rejected form, the language link points to the form’s page and not to the POST URL', async (t) => {
-  const {auditor, contact, address: path} = await auditedAgency(t)
+  const {auditor, contact, address: path} = await setUpAuditedAgency(t)
   await postAccepted(t, auditor, `${path}/requests`, ask)
   const [{href}] = (await readPageJson(contact, '/audits')).requests
   const refused = await contact.client.post(`${href}/delivery`, {}, {referer: `http://localhost${href}`})
@@ -225,7 +225,7 @@ test('on a rejected form, the language link points to the form’s page and not 
 })
 
 test('the agency’s list says whether a finding’s date is for the response or for the corrective action', async (t) => {
-  const {contact, issued, answered} = await auditedAgency(t)
+  const {contact, issued, answered} = await setUpAuditedAgency(t)
   const finding = await issued()
   t.regex((await contact.client.get('/audits')).text, /ชี้แจงภายในวันที่<\/span><span class="nowrap">10 ก\.พ\. 2570/)
   await answered(finding)

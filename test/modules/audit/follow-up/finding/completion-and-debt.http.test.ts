@@ -6,7 +6,7 @@ import {idFromPath, postAccepted, readPageJson} from '../../../../support/audit/
 import {writeFixture} from '../../../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
 import {readFormVersion, submitTortStep, submitWithTextFile} from '../../../../support/external-findings.ts'
-import {alertTexts} from '../../../../support/services/alerts.ts'
+import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 
 /** Sets up a finding with a response, a due date of 31 March, and 100,000 baht of damage to repay. */
 async function owing(t: ExecutionContext) {
@@ -55,7 +55,7 @@ test('a finding counts as corrected from its verification date, however late the
   await judged('breached')
   await verify('20/3/2570')
   await verify('12/10/2570')
-  t.is((await alertTexts(governor.client)).filter((text) => text.includes('บันทึกย้อนหลัง')).length, 1)
+  t.is((await readOpenAlertTexts(governor.client)).filter((text) => text.includes('บันทึกย้อนหลัง')).length, 1)
   await close('ผ่อนชำระ')
   await judged('met')
   t.regex(await annual(), /แก้ไขแล้วและยืนยันผล 1 ข้อ ยังไม่ยุติทั้งหมด 1 ข้อ.*\(งานที่ 1\/2570\)/)
@@ -123,7 +123,7 @@ test('if money becomes owed on a finding after it was closed, the debt is shown 
   await resubmitForm(t, chief, `${finding}/tort/withdrawal`, {reason: 'เช็คของนาย ก'})
   await repay('29,000')
   await repay('35,000')
-  const amounts = (await alertTexts(governor.client)).join().match(/(?<=เพิ่มขึ้น )\S+/g)
+  const amounts = (await readOpenAlertTexts(governor.client)).join().match(/(?<=เพิ่มขึ้น )\S+/g)
   t.deepEqual(amounts?.sort(), ['1,000', '25,000', '40,000', '5,000'])
   t.notRegex(await agencyText(), /ละเมิด|นาย ก|ไม่ได้บันทึกเหตุผล/)
 })
@@ -141,5 +141,5 @@ test('the annual report distinguishes a special audit’s own deadline from the 
   await bring({reportSubmittedOn: null, startedOn: null, fieldworkEndedOn: null})
   t.regex(await paper(), /เปิดตรวจ 0 .*เสร็จ 0 จาก 0 .*ยังไม่ได้เสนอรายงาน 1 ฉบับ.*ยังไม่ได้เริ่มตรวจ/)
   await resubmitForm(t, chief, `${address}/cancellation`)
-  t.regex((await alertTexts(governor.client)).join(), /ยกเลิกงานตรวจสอบ.*งานที่ 1\/2570/)
+  t.regex((await readOpenAlertTexts(governor.client)).join(), /ยกเลิกงานตรวจสอบ.*งานที่ 1\/2570/)
 })

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {auditUnitWithDraftPlan, readPaperActs, scan} from '../../../../support/audit/audit-paper.ts'
-import {buildCsvUploads, findingHeadings} from '../../../../support/moving-in/audit.ts'
-import {alertTexts} from '../../../../support/services/alerts.ts'
+import {readActionsSignedOnPaper, scan, setUpAuditUnitWithDraftPlan} from '../../../../support/audit/audit-paper.ts'
+import {buildCsvUploads, findingImportCsvHeader} from '../../../../support/moving-in/audit.ts'
+import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 
 const signer = 'คลังจังหวัด'
 
 /** An answered finding whose corrective action was due on 31 August 2026. */
 async function overdueFinding(t: ExecutionContext) {
-  const office = await auditUnitWithDraftPlan(t)
+  const office = await setUpAuditUnitWithDraftPlan(t)
   const {deps, chief, record} = office
   const imported = 'สำนักงานคลังจังหวัดมุกดาหาร,เรื่อง,ยส 1/2,15/6/2569,ขาดใบเสร็จ,จัดหา,สูง,31/8/2569,,,'
-  await record('/audit/findings/import', {}, buildCsvUploads([findingHeadings, imported]))
+  await record('/audit/findings/import', {}, buildCsvUploads([findingImportCsvHeader, imported]))
   const row = () => deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
   const path = `/audit/findings/${(await row()).id}`
   await record(`${path}/answer-letter`, {doneOn: '1/7/2569', signer, stance: 'disagree', reasons: 'มีครบ'})
@@ -43,11 +43,11 @@ test('corrective action is on time if the agency’s completion letter is dated 
 
   await record(letterPath, letterOf('31/8/2569'))
   t.like(await result(), {outcome: 'met'})
-  t.regex(String(await alertTexts(chief.client)), /หนังสือ.*แล้วเสร็จเมื่อ 31 ส.ค. 2569/)
+  t.regex(String(await readOpenAlertTexts(chief.client)), /หนังสือ.*แล้วเสร็จเมื่อ 31 ส.ค. 2569/)
   t.false(await offersLetter())
   t.regex(await refused(letterPath, letterOf('1/9/2569')), /ยืนยันผลการแก้ไขแล้ว/)
 
-  await record((await readPaperActs(chief.client, path)).at(-1)?.withdraw ?? '', {reason: 'ผิด'}, [])
+  await record((await readActionsSignedOnPaper(chief.client, path)).at(-1)?.withdraw ?? '', {reason: 'ผิด'}, [])
   t.like(await row(), {doneReportedOn: null, verifiedOn: '2026-10-01'})
   t.like(await result(), {outcome: 'breached', isLate: true})
 })

@@ -3,11 +3,11 @@ import {runComplianceCheck} from '#modules/compliance'
 import {listWithdrawalLinks, resubmitForm} from '../../../../support/audit/audit-corrections.ts'
 import {pageText} from '../../../../support/audit/audit-figures.ts'
 import {
-  giveOrdersInput,
+  acknowledgeDecisionInput,
   idFromPath,
+  instructionDecisionInput,
   postAccepted,
   readPageJson,
-  takeNoteInput,
 } from '../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
@@ -17,8 +17,8 @@ import {
   submitTortStep,
   submitWithTextFile,
 } from '../../../../support/external-findings.ts'
-import {alertTexts} from '../../../../support/services/alerts.ts'
-import {paperSignatureActions} from '../../../../support/services/pen.ts'
+import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
+import {createPaperSignatureActions} from '../../../../support/services/pen.ts'
 
 /** Two answered findings that are due on 31 March. The second has 60,500 baht to return. */
 async function twoFindings(t: ExecutionContext) {
@@ -63,7 +63,7 @@ test('the governor’s order sets a finding’s deadline on the auditors’ and 
   const {deps, chief, governor, head, finding, report, proposeOrders, days, turnTo} = await twoFindings(t)
   const paper = await proposeOrders()
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
-  await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-01-29', '2027-06-30'])
   t.regex(await pageText(chief.client, `${report}/letter`), /30 มิถุนายน พ.ศ. 2570 \(ข้อตรวจพบที่\D*2\)/)
   turnTo('2027-04-20')
@@ -84,7 +84,7 @@ test('the governor’s order sets a finding’s deadline on the auditors’ and 
 test('an order proposed in a report leaves the finding’s deadline unchanged if the governor only acknowledges the report or the recorded signature is withdrawn', async (t) => {
   const {chief, governor, proposeOrders, days} = await twoFindings(t)
   const paper = await proposeOrders()
-  const pen = paperSignatureActions(t, chief.client, paper, governor.accountId)
+  const pen = createPaperSignatureActions(t, chief.client, paper, governor.accountId)
   await pen.record('order', '15/1/2570')
   t.deepEqual(await days(), ['2027-01-29', '2027-06-30'])
   t.is(await pen.takeBack(), 303)
@@ -94,30 +94,30 @@ test('an order proposed in a report leaves the finding’s deadline unchanged if
 
 test('amending a report’s orders changes or cancels the deadlines they set, but a deadline extension survives if its order is unchanged', async (t) => {
   const {chief, governor, head, finding, second, report, proposeOrders, propose, days, id} = await twoFindings(t)
-  await postAccepted(t, governor, `${await proposeOrders()}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${await proposeOrders()}/signature`, instructionDecisionInput)
   await postAccepted(t, head, `${ofAgency(finding)}/extension`, {newDueOn: '15/2/2570', words: 'รอเอกสาร'})
   await resubmitForm(t, chief, `${finding}/extension`, {outcome: 'grant', words: 'สมควร'})
-  t.regex((await alertTexts(governor.client)).join(), /ขยายเวลาแก้ไขข้อตรวจพบ/)
+  t.regex((await readOpenAlertTexts(governor.client)).join(), /ขยายเวลาแก้ไขข้อตรวจพบ/)
   await resubmitForm(t, chief, `${report}/revision`)
   const {edit} = (await readPageJson(chief, report)).orders[1]
   t.regex((await chief.client.get(edit)).text, new RegExp(`value="${idFromPath(second)}"[^>]* checked`))
   const change = {byWhen: '31/5/2570', findings: idFromPath(second)}
   await resubmitForm(t, chief, edit, {...change, agencyId: id('สำนักงานที่ดินจังหวัดมุกดาหาร')}, 422)
   await resubmitForm(t, chief, edit, change)
-  await postAccepted(t, governor, `${await propose()}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-02-15', '2027-05-31'])
   const [mistake] = await listWithdrawalLinks(chief, finding, 'follow-ups')
   await resubmitForm(t, chief, mistake, {dueOn: '14/2/2570'}, 422)
   await resubmitForm(t, chief, mistake)
   t.deepEqual(await days(), ['2027-01-29', '2027-05-31'])
   await resubmitForm(t, chief, `${report}/revision`)
-  await postAccepted(t, governor, `${await propose()}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await propose()}/signature`, acknowledgeDecisionInput)
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
 })
 
 test('closing a finding with money outstanding requires a reason, and the debt stays in the reports until it is repaid', async (t) => {
   const {chief, governor, head, second, address, turnTo, proposeOrders} = await twoFindings(t)
-  await postAccepted(t, governor, `${await proposeOrders()}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${await proposeOrders()}/signature`, instructionDecisionInput)
   const signed = await pageText(chief.client, `${address}/report/print`)
   const repay = (returned: string, onDay: string, status = 303) =>
     resubmitForm(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned, onDay}, status)
@@ -135,7 +135,7 @@ test('closing a finding with money outstanding requires a reason, and the debt s
   t.regex(await pageText(chief.client, `${address}/closing`), /ขณะนี้ค้างส่งคืน 48,500/)
   t.regex(await resubmitForm(t, chief, `${second}/closure`, {words: 'ยุติ'}, 422), /ยังมีเงินค้างส่งคืน 48,500/)
   await resubmitForm(t, chief, `${second}/closure`, {words: 'ยุติ', unreturnedReason: 'ผ่อนชำระ'})
-  t.regex((await alertTexts(governor.client)).join(), /48,500/)
+  t.regex((await readOpenAlertTexts(governor.client)).join(), /48,500/)
   turnTo('2027-10-20')
   const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const later = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
@@ -174,5 +174,5 @@ test('a demand of the Auditor General requires a progress report every 60 days a
   t.is((await rowOf(finding)).replyDueOn, '2027-03-05')
   t.is(await breaches(), 0)
   await resubmitForm(t, chief, `${finding}/correction`, {damage: '30,000'})
-  t.regex((await alertTexts(governor.client)).join(), /ปรับลดจำนวนเงินของข้อตรวจพบลง 70,000/)
+  t.regex((await readOpenAlertTexts(governor.client)).join(), /ปรับลดจำนวนเงินของข้อตรวจพบลง 70,000/)
 })

@@ -2,14 +2,14 @@ import {read as readWorkbook, write} from '@e965/xlsx'
 import test from 'ava'
 import {fetchPageText} from '../../../../support/answers.ts'
 import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {externalFindingInput, submitWithTextFile} from '../../../../support/external-findings.ts'
 import {followToImportPreview} from '../../../../support/services/sent-tables.ts'
 
 const others = '/audit/findings/others'
 
 test('the findings list shows an external finding’s letter number, amounts and overdue reply', async (t) => {
-  const {auditor, governor, head, agency} = await auditedAgency(t)
+  const {auditor, governor, head, agency} = await setUpAuditedAgency(t)
   const finding =
     (await submitWithTextFile(auditor, others, externalFindingInput(agency, {toReturn: '40,000'}), 'หนังสือ.txt'))
       .location ?? ''
@@ -30,7 +30,7 @@ test('the findings list shows an external finding’s letter number, amounts and
   t.like(board.items[0], {
     letter: 'ตผ 0056/12',
     reply: {late: true, label: 'เกินกำหนดตอบ 11 วัน (4 ม.ค. 2570)'},
-    money: 'เสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท · ค้างส่งคืน 38,500 บาท',
+    money: 'ความเสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท · ค้างส่งคืน 38,500 บาท',
   })
   t.like(board.tiles.at(-2), {value: '1', note: 'เกินกำหนด 1 ข้อ'})
   t.true(
@@ -53,7 +53,7 @@ test('the findings list shows an external finding’s letter number, amounts and
 })
 
 test('findings from the same external letter share its scan, and a finding from another letter does not', async (t) => {
-  const {auditor, agency} = await auditedAgency(t)
+  const {auditor, agency} = await setUpAuditedAgency(t)
   await submitWithTextFile(auditor, others, externalFindingInput(agency), 'หนังสือ.txt')
   const second = await postAccepted(t, auditor, others, externalFindingInput(agency, {title: 'ข้อสอง'}))
   t.like(await readPageJson(auditor, second), {filesOfLetter: true, files: [{name: 'หนังสือ.txt', removal: null}]})
@@ -62,7 +62,7 @@ test('findings from the same external letter share its scan, and a finding from 
 })
 
 test('one reply can cover several findings of an external letter, set the next reply’s due date, and be withdrawn', async (t) => {
-  const {auditor, governor, agency, rowOf, issued} = await auditedAgency(t)
+  const {auditor, governor, agency, rowOf, issued} = await setUpAuditedAgency(t)
   const first = await postAccepted(t, auditor, others, externalFindingInput(agency))
   const typed = (await readPageJson(auditor, `${others}/new?letterOf=${idFromPath(first)}`)).form.fields
   t.like(typed, {sourceLetter: {value: 'ตผ 0056/12'}, title: {value: ''}})
@@ -97,7 +97,7 @@ test('one reply can cover several findings of an external letter, set the next r
 })
 
 test('a reply to the external body is still due after the finding is closed', async (t) => {
-  const {auditor, agency} = await auditedAgency(t)
+  const {auditor, agency} = await setUpAuditedAgency(t)
   const finding = await postAccepted(t, auditor, others, externalFindingInput(agency, {damage: ''}))
   await submitWithTextFile(
     auditor,
@@ -112,7 +112,7 @@ test('a reply to the external body is still due after the finding is closed', as
 })
 
 test('an external finding must refer to an auditable area of its own agency, and must have consistent dates', async (t) => {
-  const {auditor, agency, id, rowOf} = await auditedAgency(t)
+  const {auditor, agency, id, rowOf} = await setUpAuditedAgency(t)
   const subject = idFromPath(
     await postAccepted(t, auditor, '/audit/universe', {year: '2570', agencyId: agency, kind: 'vehicles', name: 'ถนน'}),
   )
@@ -127,7 +127,7 @@ test('an external finding must refer to an auditable area of its own agency, and
 })
 
 test('a printed external finding shows its letter and replies, and the follow-up report names its source', async (t) => {
-  const {auditor, governor, agency} = await auditedAgency(t)
+  const {auditor, governor, agency} = await setUpAuditedAgency(t)
   const finding = await postAccepted(t, auditor, others, externalFindingInput(agency))
   const reply = {letter: 'มห 0017.6/9', sentOn: '20/12/2569', nextDueOn: '10/1/2570', version: '1'}
   await postAccepted(t, auditor, `${finding}/source-reply`, reply)
@@ -141,7 +141,7 @@ test('a printed external finding shows its letter and replies, and the follow-up
 })
 
 test('importing the findings export recognises both external and internal findings as already existing', async (t) => {
-  const {auditor, agency, issued} = await auditedAgency(t)
+  const {auditor, agency, issued} = await setUpAuditedAgency(t)
   await postAccepted(t, auditor, others, externalFindingInput(agency))
   await issued()
   const {client} = auditor
@@ -155,7 +155,7 @@ test('importing the findings export recognises both external and internal findin
 })
 
 test('the import of findings accepts the heading that earlier exports gave to the severity', async (t) => {
-  const {auditor, agency} = await auditedAgency(t)
+  const {auditor, agency} = await setUpAuditedAgency(t)
   await postAccepted(t, auditor, others, externalFindingInput(agency))
   const {client} = auditor
   const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {awaitPendingAccessRecords} from '#core'
 import type {Staff} from '../../../../support/audit/audit-office.ts'
 import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {
   externalFindingInput,
   readFormVersion,
@@ -17,7 +17,7 @@ const persons = 'นายสมมุติ ต้องชดใช้'
 
 /** Sets up a State Audit Office finding that involves damage, and a second auditor. */
 async function damaged(t: ExecutionContext) {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   const {deps, unit, staff, auditor, agency} = office
   const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {
     officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'}),
@@ -228,7 +228,7 @@ test('time limits come from the office’s settings, and the page states this', 
 })
 
 test('damage in the audit unit’s own finding is tracked once the finding is issued, even after it is closed', async (t) => {
-  const {auditor, add, issued, answered, rowOf} = await auditedAgency(t)
+  const {auditor, add, issued, answered, rowOf} = await setUpAuditedAgency(t)
   const listed = async () => (await readPageJson(auditor, '/audit/torts')).items.map(({href}: {href: string}) => href)
   const harmless = await add()
   t.is((await auditor.client.get(`${harmless}/tort`)).status, 404)

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.ts'
 import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {externalFindingInput, submitTortStep} from '../../../../support/external-findings.ts'
 
 test('refunds and tort payments are added together in the findings list and in the governor’s report', async (t) => {
-  const {auditor, governor, agency} = await auditedAgency(t)
+  const {auditor, governor, agency} = await setUpAuditedAgency(t)
   const finding = await postAccepted(
     t,
     auditor,
@@ -65,7 +65,7 @@ for (const [how, payload] of [
   })
 
 test('an auditor who becomes impaired can no longer work on their case, and the chief auditor is prompted to reassign it', async (t) => {
-  const {auditor, chief, agency} = await auditedAgency(t)
+  const {auditor, chief, agency} = await setUpAuditedAgency(t)
   const finding = await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
   const tort = `${finding}/tort`
   await submitTortStep(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '5,000', words: 'สงสัยผู้ควบคุมงาน'})

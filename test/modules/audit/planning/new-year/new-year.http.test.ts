@@ -16,13 +16,13 @@ import {findingInput, setUpAuditInFieldwork, writeFixture} from '../../../../sup
 import {procedureInput} from '../../../../support/audit/programmes.ts'
 import {
   acceptScheduleInput,
-  engagementToSchedule,
   schedule2571Path,
   scheduleSlotInput,
+  setUpUnscheduledEngagement,
 } from '../../../../support/audit/schedule.ts'
 import {confirmAsSecondPerson} from '../../../../support/personnel/comparison.ts'
-import {fourAccountOffice} from '../../../../support/services/four-accounts.ts'
-import {planItem, plannedAudit, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
+import {setUpFourAccountOffice} from '../../../../support/services/four-accounts.ts'
+import {createPlannedAudit, planItem, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
 
 const carryOver = '/audit/plans/carry-over'
 const draft = '/audit/plans/draft'
@@ -275,9 +275,9 @@ test('a new plan’s approval request links to last year’s dropped audits, and
 })
 
 test('a plan recorded from paper that drops an audit takes effect only after a second person verifies it', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {deps, auditor, governor, hr} = office
-  const engagement = await plannedAudit(t, office)
+  const engagement = await createPlannedAudit(t, office)
   deps.clock.today = () => '2027-09-20'
   const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
   const next = await submit(t, auditor, carryOver, {...as('dropped', lineageId), reason})
@@ -292,9 +292,9 @@ test('a plan recorded from paper that drops an audit takes effect only after a s
 })
 
 test('the printout of a plan that was approved on paper does not list last year’s audits that still await a carry-over decision', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {deps, auditor, governor} = office
-  await plannedAudit(t, office)
+  await createPlannedAudit(t, office)
   deps.clock.today = () => '2027-09-20'
   const next = await postAccepted(t, auditor, '/audit/plans', {year: '2571'})
   await postAccepted(t, auditor, `${next}/items`, planItem(office))
@@ -334,7 +334,7 @@ test('three forms produce a complete draft plan from the long-term plan, the ris
 })
 
 test('scheduled audit days that pass without work must be scheduled again, and the audit notice states only the new dates', async (t) => {
-  const {deps, chief, engagement, what, head} = await engagementToSchedule(t)
+  const {deps, chief, engagement, what, head} = await setUpUnscheduledEngagement(t)
   await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head))
   // Backdates `recordedAt`, which was set from the machine's real clock.
   await writeFixture(deps, (db) =>

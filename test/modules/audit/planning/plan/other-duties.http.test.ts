@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {resultNeedsAction} from '#modules/compliance/result.ts'
 import {checkAndListRuleResults, setToday} from '../../../../duties/scenarios.ts'
 import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {yearlyOffice} from '../../../../support/audit/yearly-duties.ts'
+import {setUpAuditUnitForYearlyDuties} from '../../../../support/audit/yearly-duties.ts'
 import {recordAndEnforceOrder} from '../../../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 
@@ -10,7 +10,7 @@ const rule = 'comptroller-general/auditor-no-incompatible-duty'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 async function dutyOffice(t: ExecutionContext) {
-  const office = await yearlyOffice(t)
+  const office = await setUpAuditUnitForYearlyDuties(t)
   const {deps, chief, auditorId, staff} = office
   const results = (subjectId = auditorId) => checkAndListRuleResults({deps, subjectId}, rule, {full: true})
   return {

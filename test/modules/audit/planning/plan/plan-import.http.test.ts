@@ -1,9 +1,9 @@
 import test from 'ava'
-import {auditUnitWithDraftPlan} from '../../../../support/audit/audit-paper.ts'
+import {setUpAuditUnitWithDraftPlan} from '../../../../support/audit/audit-paper.ts'
 import {uploadAndPreview} from '../../../../support/services/sent-tables.ts'
 
 test('a plan import parses periods, person-days and auditors from free text', async (t) => {
-  const {deps, chief, plan} = await auditUnitWithDraftPlan(t)
+  const {deps, chief, plan} = await setUpAuditUnitWithDraftPlan(t)
   const [one, other] = (await chief.client.getJson('/audit/auditors')).json().items
   const rows = [
     `พัสดุ,1-15 พ.ย. 69 และ 1-15 พ.ค. 70,2 วัน,1. ${one.name} (หัวหน้าทีม) 2. ${other.name}`,
@@ -25,7 +25,7 @@ test('a plan import parses periods, person-days and auditors from free text', as
 })
 
 test('a plan import warns about a month outside the plan’s fiscal year', async (t) => {
-  const {chief, plan} = await auditUnitWithDraftPlan(t)
+  const {chief, plan} = await setUpAuditUnitWithDraftPlan(t)
   const periods = ['พ.ย. 68', 'พ.ย. 69 - ธ.ค. 70', '1/3/2571', 'พ.ย. 69 - ม.ค. 70', 'มีนาคม 2027', 'ไตรมาส 1 ปี 2570']
   const {html} = await uploadAndPreview(chief.client, `${plan}/import`, [
     'หน่วยรับตรวจ,ประเภท,วัตถุประสงค์,เรื่อง,ระยะเวลา,คนวัน',

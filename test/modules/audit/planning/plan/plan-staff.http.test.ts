@@ -13,7 +13,7 @@ import {acceptScheduleInput} from '../../../../support/audit/schedule.ts'
 import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/personnel/leaving.ts'
 import {prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {submitWithReason} from '../../../../support/retype.ts'
-import {fourAccountOffice} from '../../../../support/services/four-accounts.ts'
+import {setUpFourAccountOffice} from '../../../../support/services/four-accounts.ts'
 import {planItem, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
 
 const proposal = {route: 'governor', note: ''}
@@ -131,7 +131,7 @@ for (const way of ['proposal', 'from-paper', 'typed'])
   })
 
 test('the new-year checklist shows a risk assessment that was done on paper as incomplete until its scores are entered', async (t) => {
-  const office = await fourAccountOffice(t)
+  const office = await setUpFourAccountOffice(t)
   const {auditor, governor, treasury} = office
   await postAccepted(t, auditor, '/audit/universe', auditableInput(treasury, {year: '2570'}))
   const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {sumCounts} from '#lib'
-import {type AuditNeedingMonths, spreadOverMonths} from '#modules/audit/planning/new-year/spread-months.ts'
+import {type AuditNeedingMonths, assignAuditsToMonths} from '#modules/audit/planning/new-year/spread-months.ts'
 import {fiscalMonths} from '#modules/audit/planning/plan/annual-audit-plan.ts'
 import {listAuditorFreeDays} from '#modules/audit/planning/schedule/free-days.ts'
 import {proposeSchedule} from '#modules/audit/planning/schedule/proposal/proposer.ts'
@@ -60,7 +60,7 @@ const anyYear = (share: number) =>
       const audits = wishes
         .filter((_, at) => sumCounts(wishes.slice(0, at + 1).map(({personDays}) => personDays)) <= limit)
         .map(({personDays, ...wish}, at) => audit(`audit ${at}`, personDays, wish))
-      const chosen = spreadOverMonths(unit, [audits])
+      const chosen = assignAuditsToMonths(unit, [audits])
       return {...unit, audits: audits.map((each) => ({...each, ...chosen.get(each.id)!}))}
     })
 
@@ -95,7 +95,7 @@ test('a plan spread over the months can be fully scheduled if it needs at most t
 
 test('audits are planned in the same months as last year until those months are full, and then in the least busy month', (t) => {
   const audits = ['first', 'second', 'third'].map((id) => audit(id, 30, {months: [11, 12]}))
-  const chosen = spreadOverMonths(unitWith([null, null]), [audits])
+  const chosen = assignAuditsToMonths(unitWith([null, null]), [audits])
   t.deepEqual(
     audits.map(({id}) => chosen.get(id)?.months),
     [[11, 12], [11, 12], [10]],
@@ -104,14 +104,15 @@ test('audits are planned in the same months as last year until those months are 
 
 test('an auditor who has left or is barred adds nothing to the capacity', (t) => {
   const monthsOf = (departure: number | null, barred: string[]) =>
-    spreadOverMonths(unitWith([null, departure]), [[audit('audit', 30, {isUrgent: true, barred})]]).get('audit')?.months
+    assignAuditsToMonths(unitWith([null, departure]), [[audit('audit', 30, {isUrgent: true, barred})]]).get('audit')
+      ?.months
   t.deepEqual(monthsOf(null, []), [10])
   t.deepEqual(monthsOf(0, []), [10, 11])
   t.deepEqual(monthsOf(null, ['auditor 1']), [10, 11])
 })
 
 test('an audit that exceeds the year’s capacity is marked as not fitting and is assigned all months', (t) => {
-  const chosen = spreadOverMonths(unitWith([60]), [[audit('small', 10)], [audit('large', 60)]])
+  const chosen = assignAuditsToMonths(unitWith([60]), [[audit('small', 10)], [audit('large', 60)]])
   t.like(chosen.get('small'), {fits: true})
   t.deepEqual(chosen.get('large'), {months: openMonths, fits: false})
 })

@@ -4,11 +4,11 @@ import {extractFormErrors, postAccepted, readPageJson} from '../../../../support
 import {
   acceptScheduleInput,
   auditorRelativeInput,
-  engagementToSchedule,
   schedule2571Path,
   scheduleProposal2571Path,
   scheduleSlotInput,
-  yearToSchedule,
+  setUpUnscheduledAuditPlan,
+  setUpUnscheduledEngagement,
 } from '../../../../support/audit/schedule.ts'
 
 type Days = {officialId: string; fromDay: string; toDay: string; personDays: number}
@@ -28,7 +28,7 @@ const leaves = '/audit/schedule/leaves'
 const november = {fromDay: '1/11/2570', toDay: '19/11/2570', personDays: '15'}
 
 test('viewing a proposed schedule stores nothing, and accepting it saves the ticked items exactly as shown', async (t) => {
-  const {deps, chief, auditor, governor} = await yearToSchedule(t, {items: 3, auditors: 2})
+  const {deps, chief, auditor, governor} = await setUpUnscheduledAuditPlan(t, {items: 3, auditors: 2})
   const page = await readPageJson(chief, scheduleProposal2571Path)
   t.regex(page.items[0].about, /ความเสี่ยงสูง · แผนกำหนด พ\.ย\. ธ\.ค\./)
   const form = acceptScheduleInput(page)
@@ -46,7 +46,7 @@ test('viewing a proposed schedule stores nothing, and accepting it saves the tic
 })
 
 test('an outdated schedule proposal is rejected, and the current proposal is shown instead', async (t) => {
-  const {deps, chief, head} = await engagementToSchedule(t)
+  const {deps, chief, head} = await setUpUnscheduledEngagement(t)
   const form = acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path))
   await postAccepted(t, chief, leaves, ill(head, '1/11/2570', '2/11/2570'))
   const refused = await chief.client.post(scheduleProposal2571Path, form)
@@ -56,7 +56,7 @@ test('an outdated schedule proposal is rejected, and the current proposal is sho
 })
 
 test('the proposal excludes auditors with a relative or a declared interest at the agency, even before the engagement exists', async (t) => {
-  const {chief, auditor, agency} = await yearToSchedule(t, {items: 1, auditors: 2})
+  const {chief, auditor, agency} = await setUpUnscheduledAuditPlan(t, {items: 1, auditors: 2})
   const other = auditor.caller.actor.officialId
   await postAccepted(t, chief, `/audit/auditors/${chief.caller.actor.officialId}/kin`, auditorRelativeInput(agency))
   const [item] = (await readPageJson(chief, scheduleProposal2571Path)).items
@@ -76,7 +76,7 @@ test('the proposal excludes auditors with a relative or a declared interest at t
 })
 
 test('the proposal schedules an audit after its auditor’s cooling-off period ends', async (t) => {
-  const {deps, chief, other, agency} = await engagementToSchedule(t)
+  const {deps, chief, other, agency} = await setUpUnscheduledEngagement(t)
   const posting = await deps.db
     .selectFrom('officialPosting')
     .selectAll()
@@ -93,7 +93,7 @@ test('the proposal schedules an audit after its auditor’s cooling-off period e
 })
 
 test('nobody is proposed both to advise an agency and to audit it', async (t) => {
-  const {chief} = await yearToSchedule(t, {items: 2, auditors: 3}, (at, agencyId) => ({
+  const {chief} = await setUpUnscheduledAuditPlan(t, {items: 2, auditors: 3}, (at, agencyId) => ({
     agencyId,
     kind: at ? 'consulting' : 'financial',
   }))
@@ -103,7 +103,7 @@ test('nobody is proposed both to advise an agency and to audit it', async (t) =>
 })
 
 test('rescheduling an audit after sick leave keeps the days already worked and replaces the missed days, even if the leave is entered afterwards', async (t) => {
-  const {deps, chief, head, other, place} = await engagementToSchedule(t)
+  const {deps, chief, head, other, place} = await setUpUnscheduledEngagement(t)
   for (const id of [head, other]) await place(id, november)
   deps.clock.today = () => '2027-11-10'
   await postAccepted(t, chief, leaves, ill(other, '9/11/2570', '12/11/2570'))
@@ -123,7 +123,7 @@ test('rescheduling an audit after sick leave keeps the days already worked and r
 
 for (const cause of ['is barred', 'has left'])
   test(`when an auditor ${cause}, the proposal ends their current slot and assigns the remaining days to another auditor`, async (t) => {
-    const {deps, chief, auditor, head, other, place, agency} = await engagementToSchedule(t)
+    const {deps, chief, auditor, head, other, place, agency} = await setUpUnscheduledEngagement(t)
     for (const id of [head, other]) await place(id, november)
     deps.clock.today = () => '2027-11-10'
     if (cause === 'is barred')
@@ -137,7 +137,7 @@ for (const cause of ['is barred', 'has left'])
   })
 
 test('a proposed schedule moves planned audits to make room for a specially ordered audit, which cannot be accepted without those moves', async (t) => {
-  const {deps, chief, head, other, place, special} = await engagementToSchedule(t)
+  const {deps, chief, head, other, place, special} = await setUpUnscheduledEngagement(t)
   for (const id of [head, other]) await place(id, november)
   deps.clock.today = () => '2027-11-01'
   const ordered = await special('ตรวจสอบกรณีร้องเรียน')
@@ -151,7 +151,7 @@ test('a proposed schedule moves planned audits to make room for a specially orde
 })
 
 test('the proposal explains why an audit cannot be scheduled, and reports an invalid start date at its field', async (t) => {
-  const {chief} = await engagementToSchedule(t)
+  const {chief} = await setUpUnscheduledEngagement(t)
   const from = (day: string) => readPageJson(chief, `${scheduleProposal2571Path}&from=${day}&month=x&by=x`)
   const late = await from('27/12/2570')
   t.is(late.items[0].personDays + late.unfit[0].missing, 30)
@@ -164,7 +164,7 @@ test('the proposal explains why an audit cannot be scheduled, and reports an inv
 })
 
 test('a team is scheduled in one form, on the first days when all are free', async (t) => {
-  const {deps, chief, head, other, what} = await engagementToSchedule(t)
+  const {deps, chief, head, other, what} = await setUpUnscheduledEngagement(t)
   await postAccepted(t, chief, leaves, ill(head, '2/11/2570', '2/11/2570'))
   await postAccepted(t, chief, leaves, ill(other, '8/11/2570', '9/11/2570'))
   const find = (query: string) => readPageJson(chief, `/audit/schedule/slots/new?find=yes&what=${what}&${query}`)

@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import {fetchPageText} from '../../../../support/answers.ts'
 import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
-import {rewordAs} from '../../../../support/audit/rewording.ts'
+import {editWordingAndAssertAccess} from '../../../../support/audit/rewording.ts'
 import {
   acceptScheduleInput,
-  engagementToSchedule,
   schedule2571Path,
   scheduleProposal2571Path,
   scheduleSlotInput,
+  setUpUnscheduledEngagement,
 } from '../../../../support/audit/schedule.ts'
 
 const november = (from: number, to: number, personDays = to - from + 1) => ({
@@ -18,7 +18,7 @@ const november = (from: number, to: number, personDays = to - from + 1) => ({
 })
 
 async function desk(t: ExecutionContext) {
-  const office = await engagementToSchedule(t)
+  const office = await setUpUnscheduledEngagement(t)
   const {deps, chief, engagement} = office
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
   return {
@@ -81,7 +81,7 @@ test('the letter about new audit dates is archived with the chief auditor’s ed
   await notify()
   await move(november(8, 12))
   const from = `${engagement}/notice/new-days`
-  const assertIssued = await rewordAs(t, chief, auditor, {from, print: `${from}/print`})
+  const assertIssued = await editWordingAndAssertAccess(t, chief, auditor, {from, print: `${from}/print`})
   await postAccepted(t, chief, from, {onDay: '15/1/2570', letter: 'มห 1/2'})
   await assertIssued()
 })

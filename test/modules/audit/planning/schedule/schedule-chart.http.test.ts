@@ -3,9 +3,9 @@ import {idFromPath, postAccepted, readPageJson} from '../../../../support/audit/
 import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
 import {
   auditorRelativeInput,
-  engagementToSchedule,
   schedule2571Path,
   scheduleSlotInput,
+  setUpUnscheduledEngagement,
 } from '../../../../support/audit/schedule.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 
@@ -19,7 +19,7 @@ const november = (from: number, to: number) => ({
 
 /** Sets up a schedule, with functions that submit slot forms as the Gantt chart's script does. */
 async function chart(t: ExecutionContext) {
-  const office = await engagementToSchedule(t)
+  const office = await setUpUnscheduledEngagement(t)
   const {deps, chief} = office
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('fromDay').orderBy('id').execute()
   async function save(path: string, fields: Record<string, string>) {
@@ -94,7 +94,7 @@ test('undo is rejected for an ordinary auditor, for invalid input, and if the sl
 })
 
 test('only the head of the unit gets the chart’s editor, and only in the view by auditor', async (t) => {
-  const {chief, auditor, engagement} = await engagementToSchedule(t)
+  const {chief, auditor, engagement} = await setUpUnscheduledEngagement(t)
   t.like((await readPageJson(chief, schedule2571Path)).timeline.editor.works, [
     {value: `engagement.${idFromPath(engagement)}`},
   ])
@@ -110,7 +110,7 @@ test('only the head of the unit gets the chart’s editor, and only in the view 
 })
 
 test('the schedule’s Excel export lists slots by month, unscheduled days, and absences without their type', async (t) => {
-  const {chief, auditor, head, other, place} = await engagementToSchedule(t)
+  const {chief, auditor, head, other, place} = await setUpUnscheduledEngagement(t)
   await place(head, {fromDay: '29/11/2570', toDay: '3/12/2570', personDays: '5'})
   await postAccepted(t, chief, '/audit/schedule/leaves', {
     officialId: other,

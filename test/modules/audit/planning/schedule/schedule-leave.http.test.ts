@@ -3,15 +3,15 @@ import {sql} from 'kysely'
 import {newId} from '#lib'
 import {listAuditorAbsences} from '#modules/audit/planning/schedule/schedule.store.ts'
 import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {engagementToSchedule, schedule2571Path} from '../../../../support/audit/schedule.ts'
+import {schedule2571Path, setUpUnscheduledEngagement} from '../../../../support/audit/schedule.ts'
 import {insertTestLeave} from '../../../../support/personnel/leave.ts'
-import {earlyFormats, releasedDatabase, upgradeTestDatabase} from '../../../../support/released.ts'
+import {earlyFormats, openReleasedDatabase, upgradeTestDatabase} from '../../../../support/released.ts'
 
 const leaves = '/audit/schedule/leaves'
 const days = {fromDay: '1/11/2570', toDay: '2/11/2570'}
 
 test('leave entered in the audit schedule is stored as personnel leave, and is editable in the schedule only until it is decided', async (t) => {
-  const {auditor, chief, governor, other} = await engagementToSchedule(t)
+  const {auditor, chief, governor, other} = await setUpUnscheduledEngagement(t)
   await postAccepted(t, auditor, leaves, {officialId: other, kind: 'sick', ...days, note: 'ผ่าฟันคุด'})
   const [{id, note}] = (await readPageJson(auditor, schedule2571Path)).leaves
   t.is(note, 'ผ่าฟันคุด')
@@ -28,7 +28,7 @@ test('leave entered in the audit schedule is stored as personnel leave, and is e
 })
 
 test('training stays in the audit schedule unless its type is changed to leave, and leave from the personnel register also reduces capacity', async (t) => {
-  const {deps, auditor, other} = await engagementToSchedule(t)
+  const {deps, auditor, other} = await setUpUnscheduledEngagement(t)
   await postAccepted(t, auditor, leaves, {officialId: other, kind: 'training', ...days, note: ''})
   const [{id}] = (await readPageJson(auditor, schedule2571Path)).leaves
   const isLeave = async () => (await auditor.client.get(`/personnel/leave/${id}`)).status === 200
@@ -53,7 +53,7 @@ for (const format of earlyFormats)
   test.serial(
     `upgrading release ${format} moves auditors' leave to the personnel leave records, and keeps training in the schedule`,
     async (t) => {
-      const db = await releasedDatabase(t, format)
+      const db = await openReleasedDatabase(t, format)
       const {id: officialId} = await db.selectFrom('official').select('id').orderBy('id').executeTakeFirstOrThrow()
       const rows = ['vacation', 'sick', 'training', 'other-work'].map((kind, at) => ({
         ...{id: newId(), officialId, kind, fromDay: `2031-03-0${at + 1}`, toDay: `2031-03-0${at + 1}`},

@@ -18,7 +18,7 @@ import {
   personDaysByMonth,
 } from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, daysBetween, shippedCalendar} from '#thai'
-import {engagementToSchedule} from '../../../../support/audit/schedule.ts'
+import {setUpUnscheduledEngagement} from '../../../../support/audit/schedule.ts'
 import {quick} from '../../../../support/marks.ts'
 
 const calendar = shippedCalendar()
@@ -133,7 +133,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 )
 
 test('after any sequence of schedule changes, an auditor’s slots overlap only with a recorded reason', async (t) => {
-  const {deps, chief, head, other, what, special} = await engagementToSchedule(t)
+  const {deps, chief, head, other, what, special} = await setUpUnscheduledEngagement(t)
   const works = [what, await special('ตรวจสอบ ก'), await special('ตรวจสอบ ข')]
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
   const act = async (one: Step, tx: Tx) => {

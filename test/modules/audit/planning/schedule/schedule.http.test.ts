@@ -2,16 +2,16 @@ import test from 'ava'
 import {auditOffice} from '../../../../support/audit/audit-office.ts'
 import {extractFormErrors, planItemInput, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
-  engagementToSchedule,
   readScheduleSlots,
   schedule2571Path,
   scheduleSlotInput,
+  setUpUnscheduledEngagement,
 } from '../../../../support/audit/schedule.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 test('scheduling an audit shows its person-days in the auditor’s months, and makes the first auditor the team lead', async (t) => {
-  const {chief, head, other, place, engagement, governor} = await engagementToSchedule(t)
+  const {chief, head, other, place, engagement, governor} = await setUpUnscheduledEngagement(t)
   t.is(await place(head, {fromDay: '16/11/2570', toDay: '15/12/2570', personDays: '20'}), schedule2571Path)
   const page = await readPageJson(governor, schedule2571Path)
   const row = page.items.find(({id}: {id: string}) => id === head)
@@ -36,7 +36,7 @@ test('scheduling an audit shows its person-days in the auditor’s months, and m
 })
 
 test('scheduling a plan item opens its engagement', async (t) => {
-  const {chief, head, plan, agency, auditors, governor} = await engagementToSchedule(t)
+  const {chief, head, plan, agency, auditors, governor} = await setUpUnscheduledEngagement(t)
   await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
   await postAccepted(
     t,
@@ -64,7 +64,7 @@ test('scheduling a plan item opens its engagement', async (t) => {
 })
 
 test('a slot’s validation errors are shown at their fields', async (t) => {
-  const {chief, deps, id, head, what, place} = await engagementToSchedule(t)
+  const {chief, deps, id, head, what, place} = await setUpUnscheduledEngagement(t)
   const post = (more: Record<string, string | string[]>, officialId = head) =>
     chief.client.post('/audit/schedule/slots', scheduleSlotInput(what, officialId, more))
   const empty = await post({fromDay: '', toDay: 'พรุ่งนี้', personDays: '0'})
@@ -81,7 +81,7 @@ test('a slot’s validation errors are shown at their fields', async (t) => {
 })
 
 test('an auditor who worked at the agency cannot be scheduled until the one-year cooling-off period has ended', async (t) => {
-  const {chief, deps, unit, what, id} = await engagementToSchedule(t)
+  const {chief, deps, unit, what, id} = await setUpUnscheduledEngagement(t)
   const late = await insertTestOfficial(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สี่'})
   const posting = await deps.db
     .selectFrom('officialPosting')
@@ -102,7 +102,7 @@ test('an auditor who worked at the agency cannot be scheduled until the one-year
 })
 
 test('leave, another engagement, excess days and unplanned months each cause a warning, which can be overridden with a reason', async (t) => {
-  const {chief, auditor, head, place, special, what} = await engagementToSchedule(t)
+  const {chief, auditor, head, place, special, what} = await setUpUnscheduledEngagement(t)
   const leave = {officialId: head, kind: 'vacation', fromDay: '8/11/2570', toDay: '9/11/2570', note: ''}
   await postAccepted(t, chief, '/audit/schedule/leaves', leave)
   const both = await special('ตรวจสอบกรณีร้องเรียน')
@@ -132,7 +132,7 @@ test('leave, another engagement, excess days and unplanned months each cause a w
 })
 
 test('a slot can be moved, reassigned, split and removed, and a stale edit gets a conflict', async (t) => {
-  const {chief, auditor, head, other, place} = await engagementToSchedule(t)
+  const {chief, auditor, head, other, place} = await setUpUnscheduledEngagement(t)
   await place(head)
   const [slot] = await readScheduleSlots(chief)
   const path = `/audit/schedule/slots/${slot?.id}`
@@ -155,7 +155,7 @@ test('a slot can be moved, reassigned, split and removed, and a stale edit gets 
 })
 
 test('auditors record their own leave and the chief auditor anyone’s; leave can be edited and removed, but cannot overlap', async (t) => {
-  const {chief, auditor, governor, head, other} = await engagementToSchedule(t)
+  const {chief, auditor, governor, head, other} = await setUpUnscheduledEngagement(t)
   const leave = (officialId: string, more = {}) => ({
     officialId,
     kind: 'sick',
@@ -190,7 +190,7 @@ test('auditors record their own leave and the chief auditor anyone’s; leave ca
 })
 
 test('the comparison page shows each quarter’s planned items and person-days beside the audits started and days worked', async (t) => {
-  const {chief, deps, head, engagement, unit} = await engagementToSchedule(t)
+  const {chief, deps, head, engagement, unit} = await setUpUnscheduledEngagement(t)
   const id = engagement.split('/').at(-1) ?? ''
   await deps.db.updateTable('engagement').set({startedOn: '2027-11-02'}).where('id', '=', id).execute()
   const hours = {
@@ -214,7 +214,7 @@ test('the comparison page shows each quarter’s planned items and person-days b
 })
 
 test('the home page lists audits that start within fourteen days, and audits that should already have started', async (t) => {
-  const {deps, chief, head, place, special} = await engagementToSchedule(t)
+  const {deps, chief, head, place, special} = await setUpUnscheduledEngagement(t)
   await place(head)
   const day = async (today: string) => {
     deps.clock.today = () => today
@@ -230,13 +230,13 @@ test('the home page lists audits that start within fourteen days, and audits tha
 })
 
 test('the schedule warns about a year without a holiday table', async (t) => {
-  const {chief} = await engagementToSchedule(t)
+  const {chief} = await setUpUnscheduledEngagement(t)
   const page = await readPageJson(chief, '/audit/schedule?year=2599')
   t.regex(page.notices[0].title, /ยังไม่มีตารางวันหยุดราชการปี พ\.ศ\. 2598, 2599/)
 })
 
 test('the audit schedule is hidden from everyone except the audit unit and the governor', async (t) => {
-  const {staff, head, place, id, chief} = await engagementToSchedule(t)
+  const {staff, head, place, id, chief} = await setUpUnscheduledEngagement(t)
   await place(head)
   const [slot] = await readScheduleSlots(chief)
   for (const [role, unit] of [
@@ -257,7 +257,7 @@ test('the audit schedule is hidden from everyone except the audit unit and the g
 })
 
 test('the number of queries for a year’s schedule does not grow with the number of slots', async (t) => {
-  const {deps, chief, head, other, place, special} = await engagementToSchedule(t)
+  const {deps, chief, head, other, place, special} = await setUpUnscheduledEngagement(t)
   await place(head)
   await chief.client.get(schedule2571Path)
   const queries = countQueries(deps)

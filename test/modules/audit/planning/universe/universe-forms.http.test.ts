@@ -3,16 +3,16 @@ import type {Writer} from '#core'
 import {newId} from '#lib'
 import {readTable} from '#lib/tables'
 import {buildUniverseTableForm} from '#modules/audit/planning/universe/universe-reading.ts'
-import {loadUnitDirectoryOnDate, toImportUnits, unitVocabularies} from '#modules/personnel'
+import {buildUnitVocabularies, loadUnitDirectoryOnDate, toImportUnits} from '#modules/personnel'
 import {auditOffice} from '../../../../support/audit/audit-office.ts'
 import {readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
 import {
   applyTableLayouts,
-  formFile,
   type Layout,
   readCleanTable,
+  readSampleSpreadsheet,
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../../support/formats/table-forms.ts'
@@ -51,7 +51,7 @@ once('each sample audit universe workbook imports with the expected row errors',
     '74-universe-errors': [name, budget, name, '', ''],
     '75-universe-agency-merged': good,
   })) {
-    const rows = await rowsAt(await send(formFile(`${file}.xlsx`)))
+    const rows = await rowsAt(await send(readSampleSpreadsheet(`${file}.xlsx`)))
     t.deepEqual(
       rows.map(({problems = []}) => problems.map(({column}) => column).join()),
       wrong,
@@ -67,7 +67,7 @@ once('the example file yields the same items in every layout and combination of 
     headers: {cookie: auditor.cookie},
   })
   const {headings} = await readCleanTable(await example.bytes())
-  const clean = {headings, rows: (await readCleanTable(formFile('71-universe-control.xlsx'))).rows}
+  const clean = {headings, rows: (await readCleanTable(readSampleSpreadsheet('71-universe-control.xlsx'))).rows}
   const inputs = async (...forms: Layout[]) =>
     (await rowsAt(await send(writeThirdPartyWorkbook(applyTableLayouts(clean, forms))))).map(({input}) => input)
   const wanted = await inputs()
@@ -78,7 +78,7 @@ once('the example file yields the same items in every layout and combination of 
     {row: 2, sheet: 'ชุด 2'},
   )
   const form = buildUniverseTableForm(
-    unitVocabularies(toImportUnits((await loadUnitDirectoryOnDate(deps.db)).values(), () => true)).unit,
+    buildUnitVocabularies(toImportUnits((await loadUnitDirectoryOnDate(deps.db)).values(), () => true)).unit,
   )
   const values = (forms: Layout[]) =>
     readTable(applyTableLayouts(clean, forms), form, {today: '2026-12-01'}).rows.map((row) => row.values)
@@ -129,7 +129,7 @@ test('the import asks once what an unknown heading or value means, and remembers
 
 once('an import preview can be opened even if the uploaded file was not stored with it', async (t) => {
   const {deps, auditor, send} = await desk(t)
-  const address = await send(formFile('71-universe-control.xlsx'))
+  const address = await send(readSampleSpreadsheet('71-universe-control.xlsx'))
   const problems = [{column: 'ประเภท', message: {key: 'audit.import.kindUnknown', values: {kind: 'ก'}}}]
   const content = JSON.stringify([{row: 2, name: 'ก', agency: health, outcome: 'refused', problems}])
   const id = newId()

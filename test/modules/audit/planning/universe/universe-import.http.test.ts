@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {universeColumns} from '#modules/audit/planning/universe/universe-columns.ts'
 import {buildRawWorkbook} from '../../../../lib/sheets/parse/raw-workbook.ts'
 import {auditOffice, type Staff} from '../../../../support/audit/audit-office.ts'
@@ -12,7 +12,7 @@ const list = '/audit/universe'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const headings = universeColumns.map(({heading}) => heading)
 
-type Row = Partial<Record<(typeof universeColumns)[number]['field'], WrittenCell>>
+type Row = Partial<Record<(typeof universeColumns)[number]['field'], ExportCellValue>>
 
 /** A row as it is typed in a workbook. `more` replaces single values. */
 const row = (name: string, more: Row = {}): Row => ({

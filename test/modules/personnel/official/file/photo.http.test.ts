@@ -3,7 +3,7 @@ import {resolveOfficialSex} from '#modules/personnel/official/sex.ts'
 import {readWholeFile} from '#services/files'
 import {quick} from '../../../../support/marks.ts'
 import {correctionForm, newOfficialInput, postOfficialCorrection} from '../../../../support/personnel/official-form.ts'
-import {pageProblems, rosterOffice} from '../../../../support/personnel/roster.ts'
+import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../../support/personnel/roster.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 const officials = '/personnel/officials'
@@ -26,7 +26,7 @@ quick(test)('sex is derived from a gendered title, and is never guessed from a r
 })
 
 test('an entered sex is stored, survives an update from a client that omits the field, and can be cleared', async (t) => {
-  const {hr, own} = await rosterOffice(t)
+  const {hr, own} = await setUpStaffListOffice(t)
   const form = newOfficialInput(1, own, {title: 'ร้อยตรี'})
   t.regex((await hr.post(officials, {...form, sex: 'x'})).text, /href="#f-sex-0"/)
   const path = (await hr.post(officials, {...form, sex: 'หญิง'})).location ?? ''
@@ -41,7 +41,7 @@ test('an entered sex is stored, survives an update from a client that omits the 
 })
 
 test('a photo is stored without metadata, replaces the previous photo, and is not listed among the documents', async (t) => {
-  const {deps, hr, as, add, own} = await rosterOffice(t)
+  const {deps, hr, as, add, own} = await setUpStaffListOffice(t)
   const {id} = await add('กมล')
   const path = `${officials}/${id}`
   t.is((await hr.get(`${path}/photo`)).status, 404)
@@ -62,7 +62,7 @@ test('a photo is stored without metadata, replaces the previous photo, and is no
 })
 
 test('a photo upload that is not an image, is damaged or is too large is rejected at its field', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   const {id} = await add('กมล')
   for (const bytes of [sampleFileBytes.pdf, sampleFileBytes.jpeg, pngWith('IDAT', Buffer.alloc(301 * 1024))]) {
     const sent = await hr.upload(`${officials}/${id}/photo/change`, {}, photo(bytes))
@@ -72,7 +72,7 @@ test('a photo upload that is not an image, is damaged or is too large is rejecte
 })
 
 test('several documents are attached together with their type, all or none, and the type can be corrected', async (t) => {
-  const {hr, as, add, own} = await rosterOffice(t)
+  const {hr, as, add, own} = await setUpStaffListOffice(t)
   const {id} = await add('กมล')
   const path = `${officials}/${id}`
   const files = async () => (await hr.getJson(path)).json().documents.files
@@ -92,7 +92,7 @@ test('several documents are attached together with their type, all or none, and 
     ],
   )
   t.deepEqual(more, [])
-  t.deepEqual(await pageProblems(await hr.get(path)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(path)), [])
   t.is((await (await as(null, own, id)).post(pdf.change, {kind: 'order'})).status, 403)
   t.is((await hr.post(pdf.change, {kind: 'photo'})).status, 422)
   await hr.post(pdf.change, {kind: 'order'})

@@ -8,7 +8,7 @@ import {createMandateByOrder} from '#services/mandates'
 import {serve} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {person} from '../../../../support/people.ts'
-import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {
   type Fields,
   insertOfficialFromForm,
@@ -23,7 +23,7 @@ const sixty = {birthDate: '5/3/2510'}
 
 /** Sets up an official with an account, an administrator who assigns roles, and a second person who confirms them. */
 async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, province: unitId, treasury} = desk
   const {id} = await insertOfficialFromForm(deps, 2, treasury, {firstName: 'มานะ', ...file})
   const {accountId} = await person(deps, {officialId: id, roles, unitId})
@@ -142,7 +142,7 @@ test('bringing forward an oversight officer’s retirement requires an order num
 })
 
 test('an import cannot bring forward an oversight officer’s retirement', async (t) => {
-  const {deps, province: unitId} = await hrDesk(t)
+  const {deps, province: unitId} = await setUpPersonnelOrderOffice(t)
   const send = async (birthDate: string) =>
     importOfficials(
       deps,

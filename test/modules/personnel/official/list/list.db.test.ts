@@ -15,7 +15,7 @@ import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {person} from '../../../../support/people.ts'
 import {fakeNationalId} from '../../../../support/personnel/personnel-file.ts'
-import {type SeededUnits, seededUnits} from '../../../../support/personnel/units.ts'
+import {type SeededUnits, seedTestUnits} from '../../../../support/personnel/units.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -56,7 +56,7 @@ const official = (unitIds: string[]): fc.Arbitrary<Omit<ParsedOfficial, 'nationa
 /** Sets up `count` generated officials in six units of the province. */
 async function register(t: ExecutionContext, count = 230) {
   const deps = await testDeps(t)
-  const units = await seededUnits(deps)
+  const units = await seedTestUnits(deps)
   const some = [treasury, auditUnit, provincialOffice, 'กลุ่มงานอำนวยการ', 'กลุ่มงานควบคุมโรคติดต่อ', province]
   const unitIds = some.map((name) => units.named(name).id)
   const made = fc.sample(official(unitIds), {numRuns: count, seed: 257})
@@ -368,7 +368,7 @@ test('officials of another province in the same database are neither listed nor 
 จังหวัดนครพนม,จ.นพ,,,กระทรวงมหาดไทย,province
 สำนักงานจังหวัดนครพนม,สนจ.นพ,จังหวัดนครพนม,,กระทรวงมหาดไทย,provincial-office
 `
-  const both = await seededUnits(deps, other)
+  const both = await seedTestUnits(deps, other)
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: both.named('จังหวัดนครพนม').id})
   const {ids, total} = await allPages(deps, caller.ability, {})
   t.deepEqual(ids, [])

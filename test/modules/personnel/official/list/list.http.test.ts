@@ -6,7 +6,7 @@ import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person} from '../../../../support/people.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {seededUnits} from '../../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
@@ -14,7 +14,7 @@ const province = 'จังหวัดมุกดาหาร'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {named} = await seededUnits(deps)
+  const {named} = await seedTestUnits(deps)
   const ids = [
     await insertTestOfficial(deps, named(treasury).id, {firstName: 'กมล'}),
     await insertTestOfficial(deps, named(treasury).id, {firstName: 'ขวัญ', status: 'ลาศึกษาต่อ'}),

@@ -4,7 +4,7 @@ import {createDegreeMatcher} from '#modules/personnel/entry/degree-search.ts'
 import type {Client} from '../../../../support/app.ts'
 import {insertTestLeave} from '../../../../support/personnel/leave.ts'
 import {postOfficialCorrection} from '../../../../support/personnel/official-form.ts'
-import {pageProblems, rosterOffice} from '../../../../support/personnel/roster.ts'
+import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../../support/personnel/roster.ts'
 import {downloadWorkbookAsCsv} from '../../../../support/traces.ts'
 
 const staff = '/personnel/officials'
@@ -18,7 +18,7 @@ async function namesAt(client: Client, address: string): Promise<string[]> {
 const json = async (client: Client, address: string) => (await client.getJson(address)).json()
 
 test('by default the HTML list shows only serving officials, and the JSON list shows everyone', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล')
   await add('งาม', {status: gone})
   t.deepEqual(await namesAt(hr, staff), ['กมล'])
@@ -30,7 +30,7 @@ test('by default the HTML list shows only serving officials, and the JSON list s
 })
 
 test('filtering retirement dates by a fiscal year finds officials who retire at its end, but not those who left earlier', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
   await add('ขจร', {birthDate: '5/3/2511', enteredOn: '1/10/2540'})
   const {id} = await add('งาม', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
@@ -49,7 +49,7 @@ test('filtering retirement dates by a fiscal year finds officials who retire at 
 })
 
 test('an official on approved study leave has that status in the staff list, its status filter, its totals and the personnel file', async (t) => {
-  const {deps, hr, add} = await rosterOffice(t)
+  const {deps, hr, add} = await setUpStaffListOffice(t)
   const student = await add('กมล')
   await insertTestLeave(deps, student.id, ['study', '2026-11-01', '2027-10-31'])
   await insertTestLeave(deps, (await add('ขจร')).id, ['study', '2026-11-01', '2027-10-31'], {state: 'waiting'})
@@ -63,7 +63,7 @@ test('an official on approved study leave has that status in the staff list, its
 })
 
 test('filtering by field of study searches all of an official’s degrees, whether they are abbreviated or written in full', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล', {education: 'น.บ.'})
   await add('ขจร', {education: 'รป.ม.'})
   const {id} = await add('งาม', {education: 'รป.ม.'})
@@ -75,12 +75,12 @@ test('filtering by field of study searches all of an official’s degrees, wheth
 })
 
 test('sorting by a column shows that column, and the workbook has the same order', async (t) => {
-  const {hr, add} = await rosterOffice(t)
+  const {hr, add} = await setUpStaffListOffice(t)
   await add('กมล', {positionSince: '1/10/2565'})
   await add('ขจร', {positionSince: '1/10/2560'})
   const address = `${staff}?sort=positionSince`
   t.deepEqual(await namesAt(hr, address), ['ขจร', 'กมล'])
-  t.deepEqual(await pageProblems(await hr.get(address)), [])
+  t.deepEqual(await listStatusOrHtmlErrors(await hr.get(address)), [])
   const page = await json(hr, address)
   t.is(page.items[0].cells[0].text, '1 ต.ค. 2560')
   t.regex((await downloadWorkbookAsCsv(hr, page.export[0].href)).text, /ขจร.*\n.*กมล/)
@@ -89,7 +89,7 @@ test('sorting by a column shows that column, and the workbook has the same order
 })
 
 test('a reader who may not see salary or age cannot sort or count by them, and HR’s view of salaries is recorded', async (t) => {
-  const {deps, hr, as, add, own} = await rosterOffice(t)
+  const {deps, hr, as, add, own} = await setUpStaffListOffice(t)
   await add('กมล', {salary: '20000'})
   await add('ขจร', {salary: '30000'})
   const head = await as('unit-head', own)
@@ -101,7 +101,7 @@ test('a reader who may not see salary or age cannot sort or count by them, and H
 })
 
 test('a reader who may see only their own retirement date gets a notice that the figures exclude everyone else', async (t) => {
-  const {hr, as, add, own} = await rosterOffice(t)
+  const {hr, as, add, own} = await setUpStaffListOffice(t)
   const head = await as('unit-head', own, (await add('กมล')).id)
   for (const address of [`${staff}/retirements`, `${staff}/retirements/print`]) {
     t.regex((await json(head, address)).sentence, /เฉพาะของตนเอง/)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {confirmKeys} from '#core'
+import {registerOrVerifyKeys} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {adoptNewKeys, exportOfficials} from '#modules/personnel'
 import {serve} from '../../../../support/app.ts'
@@ -15,13 +15,13 @@ onceOf(test)(
   async (t) => {
     const deps = await seeded(t, seedProvince)
     const caller = await consoleCaller(deps)
-    await confirmKeys(deps.db, deps.keys, 'secret')
+    await registerOrVerifyKeys(deps.db, deps.keys, 'secret')
     const {bytes} = await exportOfficials(deps, caller, {asOf: deps.clock.today()})
     const after = {...deps, keys: lost}
-    await t.throwsAsync(confirmKeys(after.db, lost, 'secret'), {message: /keys renew/})
+    await t.throwsAsync(registerOrVerifyKeys(after.db, lost, 'secret'), {message: /keys renew/})
 
     const {given: input, missing} = await adoptNewKeys(after, caller, bytes)
-    await confirmKeys(after.db, lost, 'secret')
+    await registerOrVerifyKeys(after.db, lost, 'secret')
     t.true(input > 300, `${input} given back, ${missing} missing`)
     t.true(missing < 20)
     t.deepEqual(await adoptNewKeys(after, caller, bytes), {given: 0, missing}, 'a second time changes nothing')

@@ -4,7 +4,7 @@ import {fixedDateClock} from '#lib'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {toOfficialFormValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
-import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -25,7 +25,7 @@ async function register(t: ExecutionContext) {
   const write = async (day: string, fields: Record<string, string>) => {
     deps.clock = fixedDateClock(day)
     await transact(deps, caller, async (tx) => {
-      const row = await visibleOfficial(tx.db, tx.ability, official)
+      const row = await findVisibleOfficial(tx.db, tx.ability, official)
       if (!row) throw new Error('nobody')
       const stored = toOfficialFormValues(row, 'th') as Record<string, string>
       const body = {...stored, nationalId: '', version: String(row.version), reason: 'ตามหลักฐาน', ...fields}

@@ -11,10 +11,10 @@ import {listPastOfficials} from '#modules/personnel/official/search/list.store.t
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {seededUnits} from '../../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../../support/personnel/units.ts'
 import {countQueries} from '../../../../support/queries.ts'
 import {watchQueryPlans} from '../../../../support/query-plans.ts'
-import {isMysqlPass} from '../../../../support/servers/mariadb.ts'
+import {isMysqlTestRun} from '../../../../support/servers/mariadb.ts'
 
 const names = ['สมชาย', 'สมศักดิ์', 'ไชยา', 'เกษม', 'กมล', 'นงนุช']
 const days = ['2015-10-01', '2018-04-01', '2020-10-01', '2023-04-01', '2026-10-01']
@@ -32,7 +32,7 @@ const told = fc.record({
 /** Officials of four units, each with several changes, some of them corrected. */
 async function province(t: ExecutionContext, count: number) {
   const deps = await testDeps(t)
-  const {units, named} = await seededUnits(deps)
+  const {units, named} = await seedTestUnits(deps)
   const ids = units.slice(0, 4).map(({id}) => id)
   const said = fc.sample(fc.record({postings: fc.array(told), statuses: fc.array(told)}), {numRuns: count, seed: 5})
   for (const [at, {postings, statuses}] of said.entries()) {
@@ -155,7 +155,7 @@ test('the list as of a date scans the name index, and reads dated rows from cove
   for (const step of list) {
     // MySQL's query plan may sort the few history rows of a single official. That is acceptable, because the test only
     // forbids sorting the whole list of officials.
-    if (!(isMysqlPass && step.startsWith('dated ref'))) t.notRegex(step, /TEMP B-TREE|filesort/i)
+    if (!(isMysqlTestRun && step.startsWith('dated ref'))) t.notRegex(step, /TEMP B-TREE|filesort/i)
     if (/dated/.test(step))
       t.regex(step, /COVERING INDEX official_\w+_by_official|official_\w+_by_official .*Using index/)
   }

@@ -9,12 +9,12 @@ import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
 import {bucketNamePrefix, calculateOfficialBucket} from '#modules/personnel/official/search/bucket.ts'
 import {listOfficials, type OfficialListQuery} from '#modules/personnel/official/search/list.store.ts'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
-import {searchText, sortKey} from '#thai'
+import {buildNormalisedSearchText, sortKey} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
 import {fakeNationalId} from '../../../../support/personnel/personnel-file.ts'
-import {seededUnits} from '../../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../../support/personnel/units.ts'
 import {watchQueryPlans} from '../../../../support/query-plans.ts'
 
 const syllables = [
@@ -66,7 +66,7 @@ const readFrom = (person: Person, unitId: string): Omit<ParsedOfficial, 'nationa
 
 async function register(t: ExecutionContext, count: number) {
   const deps = await testDeps(t)
-  const units = (await seededUnits(deps)).units.slice(0, 4).map(({id}) => id)
+  const units = (await seedTestUnits(deps)).units.slice(0, 4).map(({id}) => id)
   const rows = fc
     .sample(person, {numRuns: count, seed: 257})
     .map((each, at) =>
@@ -97,7 +97,7 @@ const part = (rows: readonly OfficialRow[]) =>
     fc
       .record({row: fc.constantFrom(...rows), from: fc.nat(20), length: fc.integer({min: 1, max: 9})})
       .map(({row, from, length}) => row.searchText.slice(from, from + length)),
-    name.map((text) => searchText(text)),
+    name.map((text) => buildNormalisedSearchText(text)),
   )
 
 test('a search through the trigram index returns the same pages as a full scan', async (t) => {
@@ -169,18 +169,21 @@ test('a search for part of a name does no full table scan', async (t) => {
   }
 })
 
-quick(test)('the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding', (t) => {
-  const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
-  const ranges = names.sort().map((key) => bucketNamePrefix(calculateOfficialBucket(key)))
-  t.deepEqual(
-    ranges,
-    ranges.toSorted((a, b) => a - b),
-  )
-  fc.assert(
-    fc.property(fc.uniqueArray(fc.nat(2 ** 29 - 1)), (some) => {
-      const buckets = Uint32Array.from(some).sort()
-      t.deepEqual(unpackBuckets([packBuckets(buckets)]), buckets)
-      t.deepEqual(unpackBuckets([packBuckets(buckets), packBuckets(buckets.slice(0, 5))]), buckets)
-    }),
-  )
-})
+quick(test)(
+  'the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding',
+  (t) => {
+    const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
+    const ranges = names.sort().map((key) => bucketNamePrefix(calculateOfficialBucket(key)))
+    t.deepEqual(
+      ranges,
+      ranges.toSorted((a, b) => a - b),
+    )
+    fc.assert(
+      fc.property(fc.uniqueArray(fc.nat(2 ** 29 - 1)), (some) => {
+        const buckets = Uint32Array.from(some).sort()
+        t.deepEqual(unpackBuckets([packBuckets(buckets)]), buckets)
+        t.deepEqual(unpackBuckets([packBuckets(buckets), packBuckets(buckets.slice(0, 5))]), buckets)
+      }),
+    )
+  },
+)

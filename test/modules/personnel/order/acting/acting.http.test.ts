@@ -7,16 +7,16 @@ import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {
-  approvalOffice,
   loadLastSignatureLines,
   postPaperSignature,
+  setUpApprovalOffice,
   signRequestOnScreen,
 } from '../../../../support/services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 async function house(t: ExecutionContext) {
-  const office = await approvalOffice(t)
+  const office = await setUpApprovalOffice(t)
   const {deps} = office
   const hr = await office.staff('hr-head', 'หัวหน้ากลุ่มงานบุคคล')
   const delegate = await office.staff(null, 'นายสมชาย ใจดี')

@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
 import {parseSheets} from '#lib/sheets/parse'
 import {importOfficials} from '#modules/personnel'
-import {annexForm} from '#modules/personnel/order/annex/annex.actions.ts'
-import {annexColumns} from '#modules/personnel/order/annex/annex.ts'
+import {buildOrderAnnexImportFormat} from '#modules/personnel/order/annex/annex.actions.ts'
+import {getAnnexColumnsForAction} from '#modules/personnel/order/annex/annex.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {
-  formFile,
   readCleanTable,
+  readSampleSpreadsheet,
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../../support/formats/table-forms.ts'
 import {
   assertSameAcrossLayouts,
-  importingOffice,
   listImportQuestions,
   replaceTableTexts,
+  setUpTableImportOffice,
   workbookWithLayouts,
 } from '../../../../support/services/sent-tables.ts'
 
@@ -27,22 +27,22 @@ type Item = {name: string; says: string; problems: {column: string}[]}
 const linesOn = ({items}: {items: Item[]}) => items.map(({name, says}) => [name, says])
 
 async function desk(t: ExecutionContext, kind = 'relocate') {
-  const hr = await importingOffice(t, 'hr-officer')
-  await importOfficials(hr.deps, await consoleCaller(hr.deps), formFile('00-base.xlsx'), {alone: true})
+  const hr = await setUpTableImportOffice(t, 'hr-officer')
+  await importOfficials(hr.deps, await consoleCaller(hr.deps), readSampleSpreadsheet('00-base.xlsx'), {alone: true})
   const order = (await hr.client.post('/personnel/orders', {kind, subject: 'บัญชี', effectiveOn: '1/4/2570'})).location
   return {...hr, order, send: (bytes: Uint8Array) => hr.send(`${order}/annexes`, bytes)}
 }
 
 test('an order’s list of officials imports identically from the government form and from a plain table, and errors name their columns', async (t) => {
   const {client, send, page} = await desk(t)
-  const {items} = await send(formFile('86-annex-with-errors.xlsx'))
+  const {items} = await send(readSampleSpreadsheet('86-annex-with-errors.xlsx'))
   t.deepEqual(
     items.map(({problems}: Item) => problems.map(({column}) => column).join()),
     ['ตำแหน่งใหม่', 'เลขที่ตำแหน่งใหม่', 'เลขที่ตำแหน่งใหม่', 'ตำแหน่งใหม่', 'หน่วยงานใหม่'],
   )
-  const plain = await send(formFile('85-annex-control.xlsx'))
+  const plain = await send(readSampleSpreadsheet('85-annex-control.xlsx'))
   t.like(plain, {wrong: false, total: 5})
-  const official = await send(formFile('87-annex-official-form.xlsx'))
+  const official = await send(readSampleSpreadsheet('87-annex-official-form.xlsx'))
   t.deepEqual(linesOn(official), linesOn(plain))
   t.deepEqual(listImportQuestions(official), ['เงินเดือน'])
   await client.post(official.apply.action, {})
@@ -53,7 +53,7 @@ once(
   'a rejected row of the official annex layout can be downloaded, corrected and uploaded again with the same result',
   async (t) => {
     const {send, download} = await desk(t)
-    const file = formFile('87-annex-official-form.xlsx')
+    const file = readSampleSpreadsheet('87-annex-official-form.xlsx')
     const sent = await send(
       writeThirdPartyWorkbook(JSON.parse(JSON.stringify(await parseSheets(file)).replace('9101', '#REF!'))),
     )
@@ -137,14 +137,14 @@ for (const kind of ['relocate', 'second', 'salary', 'resign'] as const)
       t.like(expected, {wrong: false, total: 2})
       for (const layout of kind === 'relocate' ? tableLayouts : [])
         t.deepEqual(linesOn(await send(workbookWithLayouts(clean, layout))), linesOn(expected), layout)
-      assertSameAcrossLayouts(t, clean, annexForm(annexColumns(kind)!, units))
+      assertSameAcrossLayouts(t, clean, buildOrderAnnexImportFormat(getAnnexColumnsForAction(kind)!, units))
     },
   )
 
 test('the import remembers how the user mapped an unknown heading and office, and an outdated preview cannot be applied', async (t) => {
   const {client, order, send, answer, answered, id} = await desk(t)
   const file = workbookWithLayouts(
-    replaceTableTexts(await readCleanTable(formFile('85-annex-control.xlsx')), {
+    replaceTableTexts(await readCleanTable(readSampleSpreadsheet('85-annex-control.xlsx')), {
       ชื่อและนามสกุล: 'ผู้ย้าย',
       [treasury]: 'ตึกสอง',
     }),
@@ -164,7 +164,7 @@ test('the import remembers how the user mapped an unknown heading and office, an
 
 test('an annex uploaded by an older release, without a `sentTable` row, can still be opened and applied', async (t) => {
   const {deps, client, send, page} = await desk(t)
-  const {at} = await send(formFile('85-annex-control.xlsx'))
+  const {at} = await send(readSampleSpreadsheet('85-annex-control.xlsx'))
   await deps.db.deleteFrom('sentTable').execute()
   t.like(await page(at), {reading: null, wrong: false, total: 5})
   t.is((await client.get(at)).status, 200)

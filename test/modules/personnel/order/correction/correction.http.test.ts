@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import {loadContractEntries} from '#modules/personnel/entry/entry.store.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {runJobs} from '#services/jobs'
-import {hrDesk, recordedOrderInput} from '../../../../support/personnel/hr-desk.ts'
+import {recordedOrderInput, setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 
 const reason = 'พิมพ์ผิดจากฉบับจริง'
 
 async function house(t: ExecutionContext) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, send, page, official} = desk
   return {
     ...desk,

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {transact} from '#core'
-import {issueRegisterNumber, orderRegister, parseDocumentNumber} from '#services/registers'
+import {issueRegisterNumber, orderRegisterCode, parseDocumentNumber} from '#services/registers'
 import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
-import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 
 quick(test)(
   'the part after the last slash of a document number is read as its year, if it is a plausible year',
@@ -16,7 +16,7 @@ quick(test)(
 )
 
 test('a recorded order’s number is normalised and must be unique, and a conflicting year is reported with the other errors', async (t) => {
-  const {deps, draft, record, page} = await hrDesk(t)
+  const {deps, draft, record, page} = await setUpPersonnelOrderOffice(t)
   const at = await draft({number: '๒๔๕/๒๕๗๐'})
   t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)')
   t.is((await record({number: '0245'})).status, 422)
@@ -30,7 +30,7 @@ test('a recorded order’s number is normalised and must be unique, and a confli
 })
 
 test('automatic order numbering continues after the numbers of orders that the province issued on paper', async (t) => {
-  const {deps, province, draft, record, send} = await hrDesk(t)
+  const {deps, province, draft, record, send} = await setUpPersonnelOrderOffice(t)
   await record({number: '5000'})
   const at = await draft({issuer: 'ผู้ว่าราชการจังหวัดมุกดาหาร', number: '13120'})
   await send(`${at}/heading`, {number: '1312'})
@@ -39,7 +39,7 @@ test('automatic order numbering continues after the numbers of orders that the p
     transact(deps, await consoleCaller(deps), (tx) =>
       issueRegisterNumber(tx, deps, {provinceId: province, code}, {manner: 'next'}, holder),
     )
-  t.deepEqual(await next(orderRegister), {number: 1313, year: 2570})
+  t.deepEqual(await next(orderRegisterCode), {number: 1313, year: 2570})
   t.is((await next('certificate')).number, 1)
   for (const number of ['1312', '1313']) t.is((await record({issuer: 'จังหวัดมุกดาหาร', number})).status, 422)
 })

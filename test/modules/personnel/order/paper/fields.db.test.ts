@@ -6,7 +6,7 @@ import {grantsMandate, type OrderAction, orderKinds, undoesAnotherOrder} from '#
 import {orderDocumentTemplate} from '#modules/personnel/order/paper/paper.page.ts'
 import type {OrderLineTable, OrderTable} from '#modules/personnel/order/tables.ts'
 import {emptyLayout, parseSheet, redactModelPassages, serialiseSheet} from '#services/documents'
-import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 
 /** The columns that the test below does not vary, grouped by reason. A new column must be varied or listed here. */
@@ -40,7 +40,7 @@ const power = {office: 'governor', position: 'คลังจังหวัด'
 const oneByOne = (changes: object) => Object.entries(changes).map(([name, value]) => ({[name]: value}))
 
 test('changing any field of an order or line changes the printed text, for every kind and for one or two people', async (t) => {
-  const {deps, province, treasury, named, draft} = await hrDesk(t)
+  const {deps, province, treasury, named, draft} = await setUpPersonnelOrderOffice(t)
   const {db} = deps
   const ids: string[] = []
   for (const number of ['1', '2', '3']) ids.push((await draft({number}, {toSalary: '26000'})).slice(-26))

@@ -3,18 +3,18 @@ import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {hashRequestContent} from '#services/approvals'
 import {wordingPath} from '#services/documents'
-import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {type Fields, prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {recordSignedCopy} from '../../../../support/services/signed-copies.ts'
-import {printedText, reword} from '../../../../support/services/wording.ts'
+import {printedText, submitEditedWording} from '../../../../support/services/wording.ts'
 
 const sentence = 'ข้อความที่สำนักงานเพิ่มเอง'
 const extended = (text: string) => `${text}\n${sentence}`
 const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: sampleFileBytes.pdf}
 
 async function office(t: ExecutionContext) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {hr, official, page} = desk
   const governor = await desk.as({roles: ['governor'], name: 'นายวิชัย ปกครองดี'})
   async function drafted(kind = 'probation-passed', line: Fields = {}, head: Fields = {}) {
@@ -70,11 +70,11 @@ test('the signer sees the edited wording of an order and its memorandum, and one
     t.true((await hr.get(`${at}/proposal`)).text.includes(editor))
     t.is((await governor.get(editor)).status, 404)
   }
-  t.is((await reword(hr, order, (text) => text.replace('{รายละเอียด}', ''))).status, 422)
-  t.is((await reword(hr, order, (text) => `${text} 26,000`)).status, 422)
-  t.is((await reword(hr, memo, (text) => text.replace('{ข้อควรตรวจสอบ}', ''))).status, 422)
-  t.is((await reword(hr, order, extended)).status, 303)
-  t.is((await reword(hr, memo, (text) => text.replace('เห็นควร', 'มีผลงานดี จึงเห็นควร'))).status, 303)
+  t.is((await submitEditedWording(hr, order, (text) => text.replace('{รายละเอียด}', ''))).status, 422)
+  t.is((await submitEditedWording(hr, order, (text) => `${text} 26,000`)).status, 422)
+  t.is((await submitEditedWording(hr, memo, (text) => text.replace('{ข้อควรตรวจสอบ}', ''))).status, 422)
+  t.is((await submitEditedWording(hr, order, extended)).status, 303)
+  t.is((await submitEditedWording(hr, memo, (text) => text.replace('เห็นควร', 'มีผลงานดี จึงเห็นควร'))).status, 303)
   const request = await propose(at)
   t.is((await hr.get(order)).status, 409)
   for (const path of [request, `${request}/print`]) {
@@ -101,7 +101,7 @@ test('a salary typed into an order’s memorandum is hidden from unauthorised re
   const {deps, hr, as, drafted, propose} = await office(t)
   const head = await as({roles: ['head-of-office']})
   const {at, id} = await drafted('salary', {toSalary: '26000'})
-  await reword(hr, wordingPath('personnel-order-request', id), (text) => `${text} ในอัตรา 26,000 บาท`)
+  await submitEditedWording(hr, wordingPath('personnel-order-request', id), (text) => `${text} ในอัตรา 26,000 บาท`)
   const request = await propose(at, 'head-of-office')
   t.regex(await printedText(hr, request), /ในอัตรา 26,000/)
   t.regex(await printedText(head, request), /ในอัตรา ไม่แสดง/)
@@ -158,7 +158,7 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
   for (const [print, editor] of Object.entries(editors)) {
     t.true((await hr.get(print)).text.includes(editor), print)
     t.is((await auditor.get(editor)).status, 404)
-    t.is((await reword(hr, editor, extended)).status, 303)
+    t.is((await submitEditedWording(hr, editor, extended)).status, 303)
     t.true((await printedText(hr, print)).includes(sentence))
     if (print === certificate) continue
     await recordSignedCopy(t, hr, auditor, print)
@@ -196,8 +196,9 @@ for (const [kind, line] of [
     const preamble = 'เดิมได้รับ 25130 หรือ ๒๕,๑๓๐'
     const {at, id} = await drafted(kind, line, {preamble})
     const editor = wordingPath('order', id)
-    for (const pay of ['25,130', '๒๕๑๓๐']) t.is((await reword(hr, editor, (text) => `${text} ${pay}`)).status, 422)
-    t.is((await reword(hr, editor, extended)).status, 303)
+    for (const pay of ['25,130', '๒๕๑๓๐'])
+      t.is((await submitEditedWording(hr, editor, (text) => `${text} ${pay}`)).status, 422)
+    t.is((await submitEditedWording(hr, editor, extended)).status, 303)
     async function assertWithheld(...paths: string[]) {
       for (const path of paths) {
         t.regex(await printedText(hr, path), /เดิมได้รับ 25130/, path)
@@ -220,8 +221,8 @@ test('each year’s retirement announcement has its own wording, and an editor U
   const {hr, province} = await office(t)
   const print = (year: number) => `/personnel/officials/retirements/notice?year=${year}`
   const [editor = ''] = /\/documents\/[\w/-]+\/wording/.exec((await hr.get(print(2571))).text) ?? []
-  t.is((await reword(hr, editor, (text) => `${text}\nพิธีปีหน้า`)).location, print(2571))
-  await reword(hr, wordingPath('retirement-notice', province), (text) => `${text}\nพิธีปีนี้`)
+  t.is((await submitEditedWording(hr, editor, (text) => `${text}\nพิธีปีหน้า`)).location, print(2571))
+  await submitEditedWording(hr, wordingPath('retirement-notice', province), (text) => `${text}\nพิธีปีนี้`)
   const added = async (year: number) => (await printedText(hr, print(year))).match(/พิธี\S+/g)?.join()
   t.deepEqual(await Array.fromAsync([2570, 2571, 2572], added), ['พิธีปีนี้', 'พิธีปีหน้า', undefined])
   t.is((await hr.get(editor.replace('2571/', '2500/'))).status, 404)

@@ -2,11 +2,11 @@ import test from 'ava'
 import {
   buildAppointmentFacts,
   buildResignationFacts,
-  type RuleSubjectLine,
+  type OrderLineRuleInput,
 } from '#modules/personnel/order/rule-subject/rule-subject-line.ts'
 
 /** An order line that reassigns an official within the same position type, with all optional facts unknown. */
-const moved: RuleSubjectLine = {
+const moved: OrderLineRuleInput = {
   action: 'relocate',
   toPositionType: null,
   toPositionLevel: null,

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {listDecisionSteps, listRecordDecisions} from '#services/approvals'
-import {signedSnapshotOf} from '#services/approvals/signed-snapshot.ts'
+import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {filesOfRecord} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../../../support/html.ts'
 import {isAwaitingVerification} from '../../../../support/personnel/comparison.ts'
-import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {type Fields, insertOfficialFromForm, prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {printedText} from '../../../../support/services/wording.ts'
@@ -14,7 +14,7 @@ const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: sampleFileBytes
 
 /** An order for a salary of 26,000 baht, which was proposed on 11 January. Today is 15 January. */
 async function proposedOrder(t: ExecutionContext) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, hr, official, page, send} = desk
   const governor = await desk.as({roles: ['governor'], name: 'นายวิชัย ปกครองดี'})
   const {location} = await hr.post('/personnel/orders', {
@@ -156,7 +156,7 @@ test('each approval request of an order prints the originally signed memorandum,
   t.is(all.length, 3)
   for (const each of all) {
     const path = `/decisions/${each.id}`
-    t.truthy(signedSnapshotOf(each))
+    t.truthy(findSigningSnapshot(each))
     t.deepEqual(await page(`${path}/print`), {...signed, isChangedBySigner: true})
     t.regex(await printedText(governor, `${path}/print`), /26,000.*แก้ไขเอกสารด้วยลายมือ/s)
     const {text} = await hr.get(path)

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {loadValidEntriesByOfficial} from '#modules/personnel/entry/entry.store.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {positionInput} from '../../../../support/personnel/positions.ts'
 
 const old = {department: 'กรมบัญชีกลาง', registerKeeper: 'กรมบัญชีกลาง', payer: 'กรมบัญชีกลาง'}
 const next = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง', registerKeeper: 'กองการเจ้าหน้าที่', payer: 'กองคลัง'}
 
 async function house(t: ExecutionContext) {
-  const desk = await hrDesk(t)
+  const desk = await setUpPersonnelOrderOffice(t)
   const {deps, official, send, named} = desk
   t.is((await send(`/personnel/officials/${official.id}/entries/belonging/new`, old)).status, 303)
   const toUnitId = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
@@ -85,7 +85,7 @@ test('a transfer issued without department details still takes effect, and clear
 })
 
 test('a transfer to another ministry clears the position number, even if no department was recorded', async (t) => {
-  const {inForce, named, file} = await hrDesk(t)
+  const {inForce, named, file} = await setUpPersonnelOrderOffice(t)
   await inForce({kind: 'transfer'}, {toUnitId: named('ที่ทำการปกครองจังหวัดมุกดาหาร').id})
   t.like(await file(), {positionNumber: null})
 })

@@ -21,7 +21,7 @@ import {addMatrixTemplate, changeMatrixTemplate, setMatrixTemplateWithdrawn} fro
 import {loadMatrixLibrary, matrixTemplates} from './library.store.ts'
 import {
   type buildMatrixLibrary,
-  loadStarterEntries,
+  loadBuiltInRiskControls,
   type MatrixLibraryEntry,
   matrixLibraryPath,
   matrixTemplatePath,
@@ -101,7 +101,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
       // The `like` query parameter is the id of a built-in library entry. That entry prefills the form, so that the
       // audit unit can save its own version.
       const {like, subject = ''} = parseQueryParams(ctx)
-      return loadStarterEntries().find(({id}) => id === like) ?? {subject}
+      return loadBuiltInRiskControls().find(({id}) => id === like) ?? {subject}
     },
     requireOpen: (_, {state}) => requireOwnAuditUnit(deps.db, state.caller.ability, 'edit', 'MatrixTemplate'),
     ...templateForm,

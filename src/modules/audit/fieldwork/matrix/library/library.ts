@@ -2,7 +2,7 @@
 // adds.
 import {readFileSync} from 'node:fs'
 import {once} from '#lib'
-import {inThaiOrder} from '#thai'
+import {compareThaiText} from '#thai'
 import {isSameRisk} from '../matrix.ts'
 import type {MatrixRowContent, MatrixTemplateTable} from '../tables.ts'
 
@@ -21,7 +21,7 @@ export type MatrixLibraryEntry = MatrixRowContent & {id: string; own: MatrixTemp
  * Loads the built-in entries of the risk and control library. They describe common practice and cite no law, because
  * the law that applies to an agency is stated in each engagement's audit criteria.
  */
-export const loadStarterEntries = once((): MatrixLibraryEntry[] => {
+export const loadBuiltInRiskControls = once((): MatrixLibraryEntry[] => {
   const file = readFileSync(new URL('./starting-rows.json', import.meta.url), 'utf8')
   return Object.entries(JSON.parse(file) as Record<string, Omit<MatrixLibraryEntry, 'subject' | 'own'>[]>).flatMap(
     ([subject, rows]) => rows.map((row) => ({...row, subject, own: null})),
@@ -35,7 +35,7 @@ export const loadStarterEntries = once((): MatrixLibraryEntry[] => {
 export function buildMatrixLibrary(templates: readonly MatrixTemplateTable[]) {
   const all = templates.map((own): MatrixLibraryEntry => ({...own, own}))
   const used = all.filter(({own}) => own?.withdrawn === 0)
-  const starting = loadStarterEntries().filter((row) => !used.some((each) => isSameRisk(each, row)))
-  const ordered = (rows: MatrixLibraryEntry[]) => rows.sort((a, b) => inThaiOrder(a.subject, b.subject))
+  const starting = loadBuiltInRiskControls().filter((row) => !used.some((each) => isSameRisk(each, row)))
+  const ordered = (rows: MatrixLibraryEntry[]) => rows.sort((a, b) => compareThaiText(a.subject, b.subject))
   return {inUse: ordered([...starting, ...used]), withdrawn: ordered(all.filter(({own}) => own?.withdrawn === 1))}
 }

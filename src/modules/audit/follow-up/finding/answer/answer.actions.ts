@@ -1,7 +1,7 @@
 import type {Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
-import {requireUnimpaired} from '../../../fieldwork/team/unimpaired.ts'
+import {assertAuditorIndependent} from '../../../fieldwork/team/unimpaired.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import {findings} from '../finding.store.ts'
 import {findingResponses, listFindingResponses} from '../follow-up/follow-up.store.ts'
@@ -16,11 +16,11 @@ type Reply = {reply: string; answer: string | null; version: number}
  * @throws Refusal not-found, forbidden; conflict: there is no response, there is a newer response, it has changed
  * meanwhile, or the submitted report includes the reply
  */
-export async function replyToAnswer(tx: Tx, id: string, {reply, answer, version}: Reply): Promise<void> {
+export async function replyToAgencyResponse(tx: Tx, id: string, {reply, answer, version}: Reply): Promise<void> {
   const seen = orNotFound(await findings.one(tx.db, tx.ability, id))
   const engagement = seen.engagementId === null ? null : await lockEngagementForTeam(tx, seen.engagementId)
   const finding = await findings.lockForUpdate(tx, id, 'follow-up', null)
-  if (engagement) await requireUnimpaired(tx, engagement)
+  if (engagement) await assertAuditorIndependent(tx, engagement)
   if (finding.state === 'closed' || finding.state === 'withdrawn') throw conflict('finding.problem.over')
   const latest = (await listFindingResponses(tx.db, id)).findLast(isResponseConfirmed)
   if (!latest) throw conflict('answer.problem.none')

@@ -2,7 +2,7 @@
 import {type Reader, translator} from '#core'
 import {type DocumentBlock, headingBlock, labelledBlocks, textBlock} from '#services/approvals'
 import {filesOfRecords} from '#services/files'
-import {type Day, typedBlocks} from '#thai'
+import {type Day, parseTextIntoBlocks} from '#thai'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {listIssuedFindingEditions} from '../edition/edition.store.ts'
 import {findingAmendmentBlocks, withdrawnFindingBlocks} from '../edition/edition.text.ts'
@@ -78,7 +78,7 @@ function responseBlocks({number, engagementId}: FindingTable, {answer, files}: R
     ...labelledBlocks('วันแล้วเสร็จที่หน่วยรับตรวจเสนอ', actionDueOn && longDay(actionDueOn)),
     ...labelledBlocks('เอกสารประกอบคำชี้แจง', files.join(', ') || null),
     textBlock(`ยืนยันคำชี้แจงโดย ${answer.confirmedByName} เมื่อวันที่ ${longDay(answer.confirmedOn)}`),
-    ...(reply === null ? [] : [headingBlock(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...typedBlocks(reply)]),
+    ...(reply === null ? [] : [headingBlock(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...parseTextIntoBlocks(reply)]),
   ]
 }
 

@@ -6,7 +6,7 @@ import {optionalText} from '#web/fields'
 import {findingPath} from '../finding.ts'
 import {findingFormOptions, findingForms, loadFinding} from '../finding-forms.ts'
 import {listFindingResponses} from '../follow-up/follow-up.store.ts'
-import {replyToAnswer} from './answer.actions.ts'
+import {replyToAgencyResponse} from './answer.actions.ts'
 import {buildResponseView} from './answer.page.ts'
 import {isResponseConfirmed, responseFilesSubject} from './answer.ts'
 
@@ -37,7 +37,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
         response: {...buildResponseView(latest, {finding, files}, t), reply: null},
       }
     },
-    run: (tx, {id}, input, {version}) => replyToAnswer(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => replyToAgencyResponse(tx, id, {...input, version}),
     flash: 'answer.said.replied',
   })
 }

@@ -37,7 +37,7 @@ export const listConfirmedResponses = (db: Reader, engagementId: string): Promis
     .execute()
 
 /** Builds a subquery for the ids of the agency responses whose attached files the user may open. */
-export const readableAnswerIds = (db: Reader, ability: Ability) =>
+export const selectReadableResponseIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('findingResponse')
     .innerJoin('finding', 'finding.id', 'findingResponse.findingId')

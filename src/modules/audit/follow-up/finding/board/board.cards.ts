@@ -1,10 +1,10 @@
 import type {Reader, Translate} from '#core'
-import {buildOverviewCard, cardIfUnrecorded, type OverviewCard} from '#services/briefing'
+import {buildNoDataCardIfModuleUnused, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildBarChart} from '#web/charts'
 import type {Agency} from '../../../agencies.ts'
-import {auditRecordsStartSource} from '../../../records-begin.store.ts'
+import {earliestAuditDatesSource} from '../../../records-begin.store.ts'
 import {countOpenFindingsByAge, type FindingCounts} from './board.counts.store.ts'
 import {findingsBoardPath} from './board.ts'
 
@@ -16,7 +16,7 @@ export async function findingsCard(db: Reader, units: readonly string[], reader:
   const ages = await countOpenFindingsByAge(db, units, today)
   const open = ages.reduce((sum, {count}) => sum + count, 0)
   const late = ages.reduce((sum, {late}) => sum + late, 0)
-  const unrecorded = open === 0 && (await cardIfUnrecorded(db, auditRecordsStartSource, heading, reader))
+  const unrecorded = open === 0 && (await buildNoDataCardIfModuleUnused(db, earliestAuditDatesSource, heading, reader))
   if (unrecorded) return unrecorded
   const rows = ages.map(({months, ...counts}) => ({label: t(`overview.findings.over.${months}`), ...counts}))
   return buildOverviewCard({

@@ -2,15 +2,15 @@
 import {z} from 'zod'
 import {
   type ApiListDescription,
-  arrangementQuery,
   badge,
+  buildOptionalPathSchema,
   day,
   href,
   id,
-  linkTo,
-  maybeText,
+  nullableText,
   opaqueObjects,
   pickListFields,
+  sortAndCountQueryParams,
   text,
 } from '#services/api'
 import {findingsPath} from '../finding.ts'
@@ -19,7 +19,7 @@ import {boardQuickFilters, boardSortOrders, boardStates} from './board.ts'
 const late = z.boolean().describe('Its deadline has passed.')
 const tort = z.looseObject({
   words: text.describe('Its next step, or that it is closed.'),
-  money: maybeText.describe('The amount assessed and outstanding, in words; null if none is.'),
+  money: nullableText.describe('The amount assessed and outstanding, in words; null if none is.'),
   late,
 })
 
@@ -33,7 +33,7 @@ export const lists: Record<string, ApiListDescription> = {
       state: z.enum(boardStates),
       origin: z.enum(['own', 'others']).describe('Found by the audit unit, or by other bodies.'),
       order: z.enum(boardSortOrders),
-      ...arrangementQuery,
+      ...sortAndCountQueryParams,
     },
     item: {
       id,
@@ -43,20 +43,20 @@ export const lists: Record<string, ApiListDescription> = {
       severity: badge.describe('How grave it is, in the office’s own words.'),
       badge,
       from: text.describe('The engagement, or the body that found it.'),
-      letter: maybeText.describe('The letter in which another body reported it; else null.'),
+      letter: nullableText.describe('The letter in which another body reported it; else null.'),
       reply: badge.extend({late}).nullable().describe('The reply owed or last sent to that body; else null.'),
       tort: tort.nullable().describe('Its case of tort liability; null if the reader sees none.'),
       issuedOn: day.nullable().describe('When it was issued; null if that is not recorded.'),
       dueOn: day.nullable().describe('The deadline for correcting it; null without one.'),
       late: late.describe('It waits for the agency, and `dueOn` has passed.'),
-      money: maybeText.describe('The damage and what was returned, in words; null without amounts.'),
-      owed: maybeText.describe('The money that is still to be returned, in words; null if there is none.'),
-      age: maybeText.describe('The days from issue until today or its closing, in words; null without `issuedOn`.'),
-      left: maybeText.describe(
+      money: nullableText.describe('The damage and what was returned, in words; null without amounts.'),
+      owed: nullableText.describe('The money that is still to be returned, in words; null if there is none.'),
+      age: nullableText.describe('The days from issue until today or its closing, in words; null without `issuedOn`.'),
+      left: nullableText.describe(
         'The days to or past `dueOn`, in words; null unless the agency has that deadline to meet.',
       ),
-      percent: maybeText.describe('The progress reported, in words; null if none was.'),
-      extension: maybeText.describe('A note while a request for more time waits; else null.'),
+      percent: nullableText.describe('The progress reported, in words; null if none was.'),
+      extension: nullableText.describe('A note while a request for more time waits; else null.'),
     },
     page: {
       ...pickListFields('total', 'pager', 'lead', 'filters', 'chips', 'clear', 'export', 'arrangement', 'counts'),
@@ -65,7 +65,7 @@ export const lists: Record<string, ApiListDescription> = {
       cards: opaqueObjects.describe('Charts, on the first page without filters.'),
       orders: opaqueObjects.describe('The ways to sort the list.'),
       print: href.describe('The path of the follow-up report.'),
-      register: linkTo('the form for a finding of another body'),
+      register: buildOptionalPathSchema('the form for a finding of another body'),
     },
   },
 }

@@ -5,13 +5,13 @@ import type {Ability, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import {listTortSummaries, type TortSummary} from '../../tort/tort.store.ts'
 import {calculateFindingBalance} from '../balance.ts'
-import {listSourceReplies} from '../others/others.store.ts'
-import {findLastSourceReply} from '../others/others.ts'
-import type {SourceReplyTable} from '../tables.ts'
+import {listRepliesToExternalAuditor} from '../others/others.store.ts'
+import {findLastReplyToExternalAuditor} from '../others/others.ts'
+import type {ExternalAuditorReplyTable} from '../tables.ts'
 import type {BoardRow} from './board.store.ts'
 
 export type FindingObligationsLookup = (findingId: string) => {
-  reply: SourceReplyTable | undefined
+  reply: ExternalAuditorReplyTable | undefined
   tort: TortSummary | undefined
 }
 
@@ -22,7 +22,7 @@ export async function loadFindingObligations(
   today: Day,
 ): Promise<FindingObligationsLookup> {
   const ids = (holds: (row: BoardRow) => boolean) => rows.filter(holds).map(({id}) => id)
-  const replies = await listSourceReplies(
+  const replies = await listRepliesToExternalAuditor(
     db,
     ids(({engagementId}) => engagementId === null),
   )
@@ -36,7 +36,7 @@ export async function loadFindingObligations(
   )
   const byFinding = Map.groupBy(replies, ({findingId}) => findingId)
   const tortOf = new Map(torts.map((tort) => [tort.id, tort]))
-  return (id) => ({reply: findLastSourceReply(byFinding.get(id) ?? []), tort: tortOf.get(id)})
+  return (id) => ({reply: findLastReplyToExternalAuditor(byFinding.get(id) ?? []), tort: tortOf.get(id)})
 }
 
 /**
@@ -61,16 +61,16 @@ export function formatBoardAmounts(
  * Returns a tort case's outstanding amount, or null until the amount has been assessed. Before that it is only the
  * reported damage, which may have been repaid another way.
  */
-export const assessedOutstanding = ({basis, outstanding}: TortSummary): number | null =>
+export const getAssessedTortDebt = ({basis, outstanding}: TortSummary): number | null =>
   basis === null || basis === 'reported' ? null : outstanding
 
-export function tortSummary(tort: TortSummary, today: Day, t: Translate) {
+export function describeTortCaseStatus(tort: TortSummary, today: Day, t: Translate) {
   const {next, due, amount, outstanding} = tort
   const what = t(next === null ? 'tort.state.closed' : `tort.next.${next}`)
   const late = due !== null && due.on < today
   return {
     words: due ? t(`tort.board.${late ? 'late' : 'due'}`, {what, day: due.on}) : t('tort.board.plain', {what}),
-    money: assessedOutstanding(tort) ? t('tort.board.money', {amount, outstanding}) : null,
+    money: getAssessedTortDebt(tort) ? t('tort.board.money', {amount, outstanding}) : null,
     late,
   }
 }

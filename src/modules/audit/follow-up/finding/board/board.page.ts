@@ -11,10 +11,10 @@ import {
   type Completion,
   isFindingInFollowUp,
 } from '../follow-up/follow-up.ts'
-import {sourceReplyBadge} from '../others/others.ts'
+import {buildExternalReplyBadge} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingCounts} from './board.counts.store.ts'
-import {type FindingObligationsLookup, formatBoardAmounts, tortSummary} from './board.obligations.ts'
+import {describeTortCaseStatus, type FindingObligationsLookup, formatBoardAmounts} from './board.obligations.ts'
 import {type BoardRow, boardPageSize} from './board.store.ts'
 import {
   type BoardFilter,
@@ -145,10 +145,10 @@ function buildRow(row: BoardRow, {agencies, severities, owed}: FindingsBoardData
     title: row.title,
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     letter: row.sourceLetter,
-    reply: sourceReplyBadge(row, reply, today, t),
+    reply: buildExternalReplyBadge(row, reply, today, t),
     money: formatBoardAmounts(row, tort, t),
     owed: outstanding ? t('others.board.outstanding', {amount: outstanding}) : null,
-    tort: tort ? tortSummary(tort, today, t) : null,
+    tort: tort ? describeTortCaseStatus(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),
     issuedOn: row.issuedOn,

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {exportRoutes} from '#services/exports'
-import {arrangeList, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {type Ctx, getPageReader, parseQueryParams, type Routes, translatorFor} from '#web'
 import {agenciesById, listAuditableAgencies} from '../../../agencies.ts'
 import {loadOwnAuditUnitId} from '../../../load-own-unit.ts'
@@ -13,7 +13,7 @@ import {countOpenFindings} from './board.counts.store.ts'
 import {loadFindingObligations} from './board.obligations.ts'
 import {boardFilters, findingsBoardPage} from './board.page.ts'
 import {findingsSheet} from './board.sheet.ts'
-import {findingsSource} from './board.source.ts'
+import {buildFindingsListSource} from './board.source.ts'
 import {boardPageSize, listBoardFindings, listInspectableAuditUnitIds} from './board.store.ts'
 import {exportFindingsJob, parseBoardCursor, readBoardFilter} from './board.ts'
 
@@ -54,9 +54,13 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const filter = readBoardFilter(query)
   const from = parseBoardCursor(query.after)
   const severities = await loadSeverityLevels(db, reader.today)
-  const list = await arrangeList(ctx, await findingsSource(db, reader, units, filter, listBoardFindings), {
-    pageSize: boardPageSize,
-  })
+  const list = await applyListSortAndGrouping(
+    ctx,
+    await buildFindingsListSource(db, reader, units, filter, listBoardFindings),
+    {
+      pageSize: boardPageSize,
+    },
+  )
   const rows =
     list.rows ??
     (await listBoardFindings(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities}))

@@ -2,13 +2,13 @@
 
 import {type Translate, termsInEnglish, translator} from '#core'
 import {forbidden} from '#lib'
-import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
+import type {ExportCellValue} from '#lib/sheets'
+import {buildSortedOrGroupedExport, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
 import {type Agency, agenciesById} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
-import {assessedOutstanding, type FindingObligationsLookup, loadFindingObligations} from './board.obligations.ts'
+import {type FindingObligationsLookup, getAssessedTortDebt, loadFindingObligations} from './board.obligations.ts'
 import {findingProgressBadge} from './board.page.ts'
-import {findingsBatchSize, findingsSource, readFindingBatches} from './board.source.ts'
+import {buildFindingsListSource, findingsBatchSize, readFindingBatches} from './board.source.ts'
 import {type ExportedFinding, listBoardFindingsForExport, listInspectableAuditUnitIds} from './board.store.ts'
 import {boardQueryParams, readBoardFilter} from './board.ts'
 
@@ -61,7 +61,7 @@ export const findingsSheet: SheetLoader = async ({db, clock}, {ability}, {query,
   const today = clock.today()
   const filter = readBoardFilter(query)
   const agencies = await agenciesById(db)
-  const source = await findingsSource(db, {ability, today, lang, t}, units, filter, listBoardFindingsForExport)
+  const source = await buildFindingsListSource(db, {ability, today, lang, t}, units, filter, listBoardFindingsForExport)
   const isEnglish = lang === 'en'
   const englishCells = ({agencyId, severity}: ExportedFinding) =>
     isEnglish ? [agencies.get(agencyId)?.name ?? '', severity].map(termsInEnglish) : []
@@ -73,7 +73,7 @@ export const findingsSheet: SheetLoader = async ({db, clock}, {ability}, {query,
       for (const row of batch) yield [...buildCells(row, owed(row.id), agencies, t), ...englishCells(row)]
     }
   }
-  return arrangeSheet(source, {query, lang}, (arranged) => ({
+  return buildSortedOrGroupedExport(source, {query, lang}, (arranged) => ({
     name: `${t('followUp.board.fileName')} ${today}`,
     sheet: t('followUp.board.sheet'),
     headings: [
@@ -98,9 +98,9 @@ function buildCells(
   {reply, tort}: ReturnType<FindingObligationsLookup>,
   agencies: ReadonlyMap<string, Agency>,
   t: Translate,
-): WrittenCell[] {
-  const day = (value: string | null): WrittenCell => (value === null ? null : {date: value})
-  const money = (value: number | null): WrittenCell => (value === null ? null : value / 100)
+): ExportCellValue[] {
+  const day = (value: string | null): ExportCellValue => (value === null ? null : {date: value})
+  const money = (value: number | null): ExportCellValue => (value === null ? null : value / 100)
   return [
     agencies.get(row.agencyId)?.name ?? null,
     row.title,
@@ -124,7 +124,7 @@ function buildCells(
     tort ? t(tort.next === null ? 'tort.state.closed' : `tort.next.${tort.next}`) : null,
     day(tort?.due?.on ?? null),
     money(tort?.recovered ?? null),
-    money(tort ? assessedOutstanding(tort) : null),
+    money(tort ? getAssessedTortDebt(tort) : null),
     money(calculateFindingBalance({...row, recovered: tort?.recovered ?? null}).outstanding),
     row.conditionFound,
     row.recommendation,

@@ -39,7 +39,7 @@ export async function* readFindingBatches<Row extends BoardRow>(
   }
 }
 
-export async function findingsSource<Row extends BoardRow>(
+export async function buildFindingsListSource<Row extends BoardRow>(
   db: Reader,
   {ability, today, t}: PageReader,
   units: readonly string[],

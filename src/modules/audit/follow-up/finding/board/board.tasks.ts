@@ -1,6 +1,6 @@
 // Tasks about findings and document requests: for the auditors, and as figures for the governor.
 import {can} from '#core'
-import {countTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type ReadTasks} from '#services/tasks'
 import {agenciesById} from '../../../agencies.ts'
 import {countUndeliveredRequests} from '../../../fieldwork/request/document-request.store.ts'
 import {documentRequestsPath} from '../../../fieldwork/request/document-request.ts'
@@ -38,14 +38,14 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
     const agencies = await agenciesById(db)
     // The tasks for individual agencies appear only in the page's JSON.
     const overdue = counts.overdueOf.slice(0, maxAgencies).flatMap(({agencyId, count}) =>
-      countTask('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), {
+      buildSummaryTask('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), {
         label: {key: 'followUp.tile.overdueOf', values: {agency: agencies.get(agencyId)?.name ?? ''}},
         notice: 'none',
       }),
     )
     return [
-      ...countTask('followUp.tile.overdueAll', counts.overdue, board({what: 'overdue'}), {tone: 'info'}),
-      ...countTask('others.tile.late', replies.late, board({what: 'reply'}), {tone: 'info'}),
+      ...buildSummaryTask('followUp.tile.overdueAll', counts.overdue, board({what: 'overdue'}), {tone: 'info'}),
+      ...buildSummaryTask('others.tile.late', replies.late, board({what: 'reply'}), {tone: 'info'}),
       ...overdue,
     ]
   }
@@ -65,7 +65,7 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
       ...(what === 'extension' && row.extensionAskedOn && {cameOn: row.extensionAskedOn}),
     }))
     const [cameOn] = items.flatMap((item) => item.cameOn ?? []).sort()
-    return countTask(`followUp.tile.${what}`, counts[what], board({what}), {
+    return buildSummaryTask(`followUp.tile.${what}`, counts[what], board({what}), {
       ...(items.length === counts[what] && {items}),
       ...(what === 'extension' && {kind: 'request'}),
       ...(cameOn && {cameOn}),
@@ -80,13 +80,13 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
       ? toDecide('extension', extensionRequests)
       : []),
     ...toDecide('closure', verified),
-    ...countTask('followUp.tile.answered', counts.answered, board({state: 'responded'}), {tone: 'info'}),
+    ...buildSummaryTask('followUp.tile.answered', counts.answered, board({state: 'responded'}), {tone: 'info'}),
     ...late.byEngagement.flatMap(({engagementId, title, count, firstDueOn}) =>
-      countTask('followUp.tile.requestsLate', Number(count), documentRequestsPath(engagementId), {
+      buildSummaryTask('followUp.tile.requestsLate', Number(count), documentRequestsPath(engagementId), {
         about: {key: 'myWork.within', values: {title}},
         dueOn: firstDueOn,
       }),
     ),
-    ...countTask('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), {dueOn}),
+    ...buildSummaryTask('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), {dueOn}),
   ]
 }

@@ -19,7 +19,7 @@ import {
   nextFindingNumber,
 } from '../finding.store.ts'
 import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
-import {citePapers, listCitedPaperIds, papersToCite} from '../finding-reference.store.ts'
+import {listCitableWorkingPapers, listCitedPaperIds, setCitedWorkingPapers} from '../finding-reference.store.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {validateRepeatCitation} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
@@ -161,7 +161,7 @@ async function assertValidInput(
   if (noted !== null && current?.seriousNotedOn && noted > current.seriousNotedOn)
     wrong('seriousNotedOn', 'finding.problem.notedLater')
   if (input.papers.length > 0) {
-    const known = new Set((await papersToCite(tx.db, engagement.id)).map(({id}) => id))
+    const known = new Set((await listCitableWorkingPapers(tx.db, engagement.id)).map(({id}) => id))
     if (input.papers.some((id) => !known.has(id))) wrong('papers', 'form.choiceUnknown')
   }
   if (problems.length > 0) throw invalid(problems)
@@ -183,7 +183,7 @@ const cite = (
   {id, unitId, engagementId}: Pick<FindingTable, 'id' | 'unitId' | 'engagementId'>,
   papers: readonly string[],
 ) =>
-  citePapers(
+  setCitedWorkingPapers(
     tx.db,
     {
       engagementId: engagementId ?? '',
@@ -201,7 +201,7 @@ async function paperNames(
   ids: readonly string[],
 ): Promise<string> {
   if (ids.length === 0) return ''
-  const known = await papersToCite(tx.db, engagementId ?? '')
+  const known = await listCitableWorkingPapers(tx.db, engagementId ?? '')
   return known
     .filter(({id}) => ids.includes(id))
     .map(({reference}) => reference)

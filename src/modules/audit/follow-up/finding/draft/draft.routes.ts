@@ -1,9 +1,9 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {
-  breachesForFinding,
   findingFromResultsPath,
   linkResultsToFinding,
+  loadBreachesForNewFinding,
   maxBreachesPerFinding,
 } from '#modules/compliance'
 import {listRoutes} from '#services/lists'
@@ -43,7 +43,7 @@ import {type FindingRow, listInspectableFindings} from '../finding.store.ts'
 import {acceptsDraftFindings, engagementFindingsPath, findingPath} from '../finding.ts'
 import {findingFormOptions, findingForms} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
-import {listCitedPaperIds, papersToCite} from '../finding-reference.store.ts'
+import {listCitableWorkingPapers, listCitedPaperIds} from '../finding-reference.store.ts'
 import {repeatFindingWidget} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 import {
@@ -55,7 +55,7 @@ import {
 } from './draft.actions.ts'
 import {buildFindingFormModel} from './draft.page.ts'
 
-type Breach = Awaited<ReturnType<typeof breachesForFinding>>[number]
+type Breach = Awaited<ReturnType<typeof loadBreachesForNewFinding>>[number]
 
 /**
  * The maximum length of a generated text. It is below the finding form's limit of 8,000 characters, so that the auditor
@@ -103,7 +103,7 @@ export const findingFromResultsRoutes: DefinePages = (router, deps) =>
       const running = await engagements.all(deps.db, ability).where('closedOn', 'is', null).orderBy('id').execute()
       const open = running.filter((each) => acceptsDraftFindings(each) && !isConsulting(each))
       // Load the breaches in Thai for every user, because their text goes into the finding.
-      return {open, breaches: await breachesForFinding(deps, ability, query, 'th')}
+      return {open, breaches: await loadBreachesForNewFinding(deps, ability, query, 'th')}
     },
     fields: {
       ...tickFields,
@@ -261,7 +261,7 @@ async function loadFindings(ctx: Ctx, deps: Deps) {
 type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string; repeatOf?: string | null}
 
 async function loadFormWidgets(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity, repeatOf}: Current) {
-  const papers = await papersToCite(db, engagementId ?? '')
+  const papers = await listCitableWorkingPapers(db, engagementId ?? '')
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
   const severities = await loadSeverityLevels(db, clock.today())
   return {

@@ -8,16 +8,16 @@ import {
 } from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {lockEngagementForTeam, lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {findAvailableReviewMethod} from '../../../fieldwork/programme/review-method.ts'
 import {requireTeamMember} from '../../../fieldwork/team/team.ts'
-import {requireUnimpaired} from '../../../fieldwork/team/unimpaired.ts'
+import {assertAuditorIndependent} from '../../../fieldwork/team/unimpaired.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import {findingVersionNumber, isResponseConfirmed} from '../answer/answer.ts'
 import {findingById, findings, listEngagementFindings} from '../finding.store.ts'
-import {findingRecord} from '../finding-authorship.ts'
+import {buildFindingEventSubject} from '../finding-authorship.ts'
 import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
 import {findingResponses, listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {validateRepeatCitation} from '../repeat.store.ts'
@@ -51,7 +51,7 @@ async function lockFindingToRevise(tx: Tx, id: string, version: number): Promise
   if (!seen || seen.engagementId === null) throw notFound()
   const engagement = await lockEngagementForTeam(tx, seen.engagementId)
   const finding = await findings.lockForUpdate(tx, id, 'draft', null)
-  await requireUnimpaired(tx, engagement)
+  await assertAuditorIndependent(tx, engagement)
   const why = findAmendmentObstacle(finding, engagement)
   if (why) throw new Refusal('conflict', why)
   if ((await listFindingEditions(tx.db, id)).some(isEditionPending)) throw conflict('edition.problem.waiting')
@@ -91,11 +91,11 @@ export async function proposeFindingAmendment(tx: Tx, id: string, input: Finding
   const changes = diffFindingWording(finding, wording)
   const known = [...(await loadSeverityLevels(tx.db, tx.today)), finding.severity]
   const problems = [
-    ...(Object.keys(changes).length === 0 ? [problemAt('reason', 'edition.problem.unchanged')] : []),
-    ...(known.includes(wording.severity) ? [] : [problemAt('severity', 'form.choiceUnknown')]),
+    ...(Object.keys(changes).length === 0 ? [buildFieldError('reason', 'edition.problem.unchanged')] : []),
+    ...(known.includes(wording.severity) ? [] : [buildFieldError('severity', 'form.choiceUnknown')]),
     ...(await validateRepeatCitation(tx, finding, wording.repeatOf)),
     ...('toReturn' in changes && (finding.returned ?? 0) > (wording.toReturn ?? 0)
-      ? [problemAt('toReturn', 'finding.problem.returnedMore')]
+      ? [buildFieldError('toReturn', 'finding.problem.returnedMore')]
       : []),
   ]
   if (problems.length > 0) throw invalid(problems)
@@ -190,7 +190,7 @@ export async function recordEditionLetterNumber(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: findingEditionLetter.name, subjectId: id, record: findingRecord(finding)},
+    {kind: findingEditionLetter.name, subjectId: id, record: buildFindingEventSubject(finding)},
     original,
   )
 }

@@ -2,14 +2,19 @@
 import type {Reader} from '#core'
 import {orNotFound} from '#lib'
 import {buildMemorandumModel, formatOfficePosition, loadLetterhead, loadOfficeNames} from '#services/approvals'
-import {type DocumentTemplate, loadLastEditionModel, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  loadLastEditionModel,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import type {Day} from '#thai'
-import {chiefAuditorName} from '../../../chief-auditor.store.ts'
+import {findChiefAuditorName} from '../../../chief-auditor.store.ts'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../../../fieldwork/engagement/notice.page.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
-import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
+import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 import {findingEditionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
 import {findingEditionPath, lacksLetterNumber, parseFindingEditionContent} from './edition.ts'
@@ -55,7 +60,7 @@ export const buildFindingEditionLetter = (signedOn: Day | null): DocumentTemplat
     const from = await loadLetterhead(deps, db, finding.unitId)
     const who = edition.way === 'governor' ? 'ผู้ว่าราชการจังหวัดได้อนุมัติให้' : 'ได้พิจารณาทบทวนแล้ว ขอ'
     const isAmendment = edition.kind === 'amendment'
-    const {document, wording} = shippedBody({
+    const {document, wording} = buildBodyFromStandardWording({
       kind: `finding-${edition.kind}-letter`,
       unitId: finding.unitId,
       shipped: isAmendment ? defaultAmendmentWording : defaultWithdrawalWording,
@@ -77,7 +82,7 @@ export const buildFindingEditionLetter = (signedOn: Day | null): DocumentTemplat
     const title = `แจ้งการ${act} จากการ${formatAuditWorkPhrase(finding.engagementTitle ?? '')}`
     const to = await loadAuditeeAddressee(deps, db, finding)
     const sheet = buildMemorandumModel({title, to, letter: edition.letter, document, day, from})
-    const signerName = await chiefAuditorName(db, finding.unitId, day)
+    const signerName = await findChiefAuditorName(db, finding.unitId, day)
     const model = {
       ...sheet,
       signerName,
@@ -92,7 +97,7 @@ export const buildFindingEditionLetter = (signedOn: Day | null): DocumentTemplat
     const edition = orNotFound(await findingEditionById(db, id))
     const finding = await requireFindingAuthor(deps, db, caller, edition.findingId, 'work')
     const stage = lacksLetterNumber(edition, finding) ? 'unsigned' : 'frozen'
-    return {record: findingRecord(finding), href: `${findingEditionPath(id)}/print`, stage}
+    return {record: buildFindingEventSubject(finding), href: `${findingEditionPath(id)}/print`, stage}
   },
   unkept: unarchivedDocumentsQuery('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),
 })

@@ -8,7 +8,7 @@ import {
   listReviewMethodStatuses,
   type ReviewParams,
 } from '../../../fieldwork/programme/review-method.ts'
-import type {ApprovalRef} from '../../../paper-refs.ts'
+import type {ApprovalRequestSummary} from '../../../paper-refs.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
@@ -91,7 +91,7 @@ export type FindingEditionPageData = {
   above: Crumb[]
   review: ReviewParams & {byHead: boolean}
   accountId: string | null
-  papers: ApprovalRef[]
+  papers: ApprovalRequestSummary[]
 }
 
 /** Builds the auditors' page of an amendment or withdrawal, with the form by which its reviewer issues it. */

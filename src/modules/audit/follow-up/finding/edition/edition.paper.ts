@@ -3,20 +3,20 @@
 import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
-  createNameFreezer,
+  assessDutyWaiverConflictOfInterest,
+  createSubmittedNameLookup,
   type DocumentBlock,
-  dutyReliefStake,
   headingBlock,
   labelledBlocks,
   textBlock,
 } from '#services/approvals'
-import {type DocumentTemplate, shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../../approval.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
-import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
+import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {listOrdersToAgency} from '../../auditee/notice.store.ts'
 import {longDay} from '../finding.paper.ts'
-import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
+import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import {applyFindingEditionOutcome, recordEditionLetterNumber, submitFindingEdition} from './edition.actions.ts'
 import {findingEditionLetter, loadEditionForDocument} from './edition.letter.ts'
@@ -76,7 +76,7 @@ export const findingEditionApproval: ApprovalKind = {
   subject: findingEditionSubject,
   routes: [governorApprovalRoute, deputyApprovalRoute],
   href: findingEditionPath,
-  stake: dutyReliefStake,
+  stake: assessDutyWaiverConflictOfInterest,
   async parents(db, id) {
     const finding = (await loadEditionForDocument(db, id))?.finding
     if (!finding) return []
@@ -94,18 +94,18 @@ export const findingEditionApproval: ApprovalKind = {
       content: JSON.stringify({...parseFindingEditionContent(read.edition), was: pickFindingWording(finding)}),
     }
     const {unitId, agencyId, agencyName, engagementId} = finding
-    const {say, usedNames} = createNameFreezer(names)
+    const {say, usedNames} = createSubmittedNameLookup(names)
     if (!quotesTitle) say(plainTitleKey, '')
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
     const orders = await listOrdersToAgency(db, {id: engagementId ?? '', agencyId})
     const {conditionFound, recommendation} = parseFindingEditionContent(edition).was
     return {
       unitId,
-      unitName: (await auditUnitNames(db, [unitId])).get(unitId) ?? '',
+      unitName: (await loadAuditUnitNames(db, [unitId])).get(unitId) ?? '',
       title: `ขอ${act}: ${finding.engagementTitle}`,
       amount: null,
       names: usedNames,
-      ...shippedBody({
+      ...buildBodyFromStandardWording({
         kind: 'finding-edition-request',
         unitId,
         shipped: defaultWording,
@@ -123,7 +123,7 @@ export const findingEditionApproval: ApprovalKind = {
     const edition = orNotFound(await findingEditionById(db, id))
     const finding = await requireFindingAuthor(deps, db, caller, edition.findingId, 'propose')
     const stage = isEditionProposed(edition) ? 'draft' : 'frozen'
-    return {record: findingRecord(finding), href: findingEditionPath(id), stage}
+    return {record: buildFindingEventSubject(finding), href: findingEditionPath(id), stage}
   },
   printed: findingEditionLetter,
   propose: submitFindingEdition,

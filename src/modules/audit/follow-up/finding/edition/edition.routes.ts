@@ -1,7 +1,12 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, orNotFound, Refusal} from '#lib'
 import {requestDocumentName} from '#services/approvals'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
+  originalFields,
+  showIssuedDocument,
+} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -14,12 +19,12 @@ import {
   translatorFor,
 } from '#web'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
-import {auditProposalForm, listApprovalRefs} from '../../../paper-refs.ts'
+import {buildAuditApprovalRequestForm, listApprovalRequestSummaries} from '../../../paper-refs.ts'
 import {officeValueOptions} from '../finding.fields.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import {findInspectableFinding} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {findingForms, loadFinding, reasonIfNumbered} from '../finding-forms.ts'
+import {findingForms, hideReasonUnlessCorrecting, loadFinding} from '../finding-forms.ts'
 import {repeatFindingWidget} from '../repeat.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingEditionTable} from '../tables.ts'
@@ -83,7 +88,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
         above: crumbsToFinding(found.finding, translatorFor(ctx)),
         review: await loadEditionReviewParams(deps.db, found.engagement, found.edition, deps.clock.today()),
         accountId: ctx.state.caller.actor.accountId,
-        papers: readsPapers ? await listApprovalRefs(deps.db, findingEditionSubject, found.edition.id) : [],
+        papers: readsPapers ? await listApprovalRequestSummaries(deps.db, findingEditionSubject, found.edition.id) : [],
       }
       return findingEditionPage(data, shown, getPageReader(ctx, deps))
     },
@@ -102,7 +107,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${editionRoute}/proposal`,
     ...openTo('propose', isEditionProposed),
-    ...auditProposalForm(
+    ...buildAuditApprovalRequestForm(
       findingEditionApproval,
       requestDocumentName(findingEditionMatter),
       ({edition}: LoadedEdition, t) => formatFindingEditionName(edition, t),
@@ -122,19 +127,19 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
         usualWithin: 330,
       }),
       ...originalFields,
-      reason: field.omissible(correctionReason),
+      reason: field.asRemovableField(correctionReason),
     },
-    adapt: ({edition}, ctx) => reasonIfNumbered(edition.letter, ctx),
+    adapt: ({edition}, ctx) => hideReasonUnlessCorrecting(edition.letter, ctx),
     values: ({edition}) => ({letter: edition.letter}),
     version: ({edition}) => edition.version,
     page: ({id, edition}, t) => ({
       verb: t('edition.numbering.title'),
       callout: edition.letter
         ? null
-        : draftCallout(t, findingEditionLetter.name, id, `${findingEditionPath(id)}/print`),
+        : buildDraftLinksNotice(t, findingEditionLetter.name, id, `${findingEditionPath(id)}/print`),
     }),
     questions: ({id, edition}, {letter, signedOn}) =>
-      duplicateNumberQuestions(deps.db, letter, signedOn ?? edition.endedOn, {
+      listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn ?? edition.endedOn, {
         kind: findingEditionLetter.name,
         subjectId: id,
       }),

@@ -2,7 +2,7 @@
 
 import {type Translate, translator} from '#core'
 import {type DocumentBlock, headingBlock, labelledBlocks, textBlock} from '#services/approvals'
-import {formatBaht, formatDay, type Lang, typedBlocks} from '#thai'
+import {formatBaht, formatDay, type Lang, parseTextIntoBlocks} from '#thai'
 import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
@@ -43,7 +43,7 @@ export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Trans
 /** Builds the printed text of an amendment or withdrawal: the reason, and each changed field before and after. */
 export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
   headingBlock('เหตุผล'),
-  ...typedBlocks(edition.reason),
+  ...parseTextIntoBlocks(edition.reason),
   ...describeAmendmentChanges(edition, 'th').flatMap(({label, before, after}) => [
     headingBlock(label),
     ...labelledBlocks('เดิม', before),

@@ -7,21 +7,21 @@ import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {withQuery} from '#web'
 import {hasDestroyedEngagements} from '../../../disposal/gap.store.ts'
 import {isReportedOnPaper} from '../../../fieldwork/engagement/at-report.ts'
-import {engagementRecord, requireEngagementAuthor} from '../../../fieldwork/engagement/authorship.ts'
+import {buildEngagementEventSubject, requireEngagementAuthor} from '../../../fieldwork/engagement/authorship.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
 import {buildMemoToGovernor} from '../../../memorandum.ts'
 import {listOwnAuditUnits} from '../../../own-unit.ts'
-import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
-import {findLastAnnualClosing} from '../../annual-report/annual-report.store.ts'
+import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
+import {findPreviousYearEndBalance} from '../../annual-report/annual-report.store.ts'
 import {loadTortTotals} from '../../tort/tort-totals.store.ts'
 import {findingsPath} from '../finding.ts'
 import {readFindingsBalance, readPeriodBalances} from '../opening-balance.store.ts'
-import type {SentBalance} from '../opening-balance.ts'
+import type {PreviouslyReportedBalance} from '../opening-balance.ts'
 import {buildFollowUpReport} from './follow-up-report.paper.ts'
 import {listFollowUpReportFindings, listWithdrawnFindings} from './follow-up-report.store.ts'
 
-const loadUnitName = async (db: Reader, id: string) => (await auditUnitNames(db, [id])).get(id) ?? ''
+const loadUnitName = async (db: Reader, id: string) => (await loadAuditUnitNames(db, [id])).get(id) ?? ''
 
 export const engagementFollowUpMemo: DocumentTemplate = {
   name: 'follow-up-report',
@@ -38,7 +38,11 @@ export const engagementFollowUpMemo: DocumentTemplate = {
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
-    return {record: engagementRecord(engagement), href: `${engagementPath(id)}/follow-up/print`, stage: 'draft'}
+    return {
+      record: buildEngagementEventSubject(engagement),
+      href: `${engagementPath(id)}/follow-up/print`,
+      stage: 'draft',
+    }
   },
   isNeverArchived: true,
   recurringKind: 'follow-up-report',
@@ -52,12 +56,12 @@ const periodReportName = 'follow-up-period-report'
  * signed follow-up report or an annual report. If several reports end on the same date, follow-up reports are
  * preferred, and among those the one signed last.
  */
-async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
+async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<PreviouslyReportedBalance | undefined> {
   const ofCopies = (await listSignedCopies(db, periodReportName, unitId)).flatMap(
     ({closingOn: until, closingCount: count, closingAmount: amount}) =>
       until !== null && count !== null && until < from ? {until, count, amount} : [],
   )
-  const annual = await findLastAnnualClosing(db, unitId, from)
+  const annual = await findPreviousYearEndBalance(db, unitId, from)
   return [...ofCopies, ...(annual ? [annual] : [])].sort((one, other) => other.until.localeCompare(one.until))[0]
 }
 

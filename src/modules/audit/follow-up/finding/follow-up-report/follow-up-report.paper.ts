@@ -9,16 +9,16 @@ import {
   numericCell,
   textBlock,
 } from '#services/approvals'
-import {shippedBody} from '#services/documents'
+import {buildBodyFromStandardWording} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {listFindingDebts, type TortTotals} from '../balance.ts'
 import {findingProgressBadge} from '../board/board.page.ts'
-import {findingDebtBlocks, tortBlocks} from '../finding.paper.ts'
+import {buildTortTotalsSection, findingDebtBlocks} from '../finding.paper.ts'
 import {awaitsCorrectiveAction, awaitsVerification, isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import {describeBalances, type PeriodBalances} from '../opening-balance.ts'
 import {formatFindingSource} from '../others/others.paper.ts'
-import {sourceReplyBadge} from '../others/others.ts'
+import {buildExternalReplyBadge} from '../others/others.ts'
 import {maxReportedFindings, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
 
 const t = translator('th')
@@ -59,7 +59,7 @@ export function buildFollowUpReport(
     rows.reduce((total, row) => total + Number(row[column]), 0)
   const money = (label: string, satang: number) => ({label, value: `${formatBaht(satang)} บาท`})
   const count = (label: string, number: number) => ({label, value: `${number} ข้อ`})
-  const body = shippedBody({
+  const body = buildBodyFromStandardWording({
     kind: 'follow-up-report',
     unitId: of.unitId,
     shipped: defaultWording,
@@ -88,7 +88,7 @@ export function buildFollowUpReport(
         ...('balances' in of ? describeBalances(of.balances, t).map(textBlock) : []),
         ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
         ...findingDebtBlocks(listFindingDebts(all)),
-        ...(of.tort === null ? [textBlock('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),
+        ...(of.tort === null ? [textBlock('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : buildTortTotalsSection(of.tort)),
       ],
       ผลการติดตามรายข้อ: [
         ...[...Map.groupBy(rows.slice(0, maxReportedFindings), ({agencyName}) => agencyName)].flatMap(
@@ -157,7 +157,7 @@ function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): 
       ...labelledBlocks('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
       // State the source of the latest update, so that an agency's own claim is not mistaken for the auditors' result.
       ...labelledBlocks('ที่มา', row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`),
-      ...labelledBlocks('หนังสือตอบ', sourceReplyBadge(row, undefined, of.day, t)?.label ?? null),
+      ...labelledBlocks('หนังสือตอบ', buildExternalReplyBadge(row, undefined, of.day, t)?.label ?? null),
     ]),
   ]
 }

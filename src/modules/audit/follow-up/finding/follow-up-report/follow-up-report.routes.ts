@@ -13,7 +13,7 @@ import {
   type Routes,
   show,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {visibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
 import {requireOwnAuditUnit} from '../../../own-unit.ts'
@@ -43,7 +43,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
 function readPeriod(query: Record<string, unknown>) {
   try {
     const period = parseFields(periodFields, query)
-    if (period.to < period.from) return {problems: [problemAt('to', 'audit.problem.endsBeforeItBegins')]}
+    if (period.to < period.from) return {problems: [buildFieldError('to', 'audit.problem.endsBeforeItBegins')]}
     return {period, problems: []}
   } catch (error) {
     if (error instanceof Refusal) return {problems: error.problems}

@@ -1,11 +1,11 @@
 import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
-import {agencyColumns, withAgency} from '../../../agency.store.ts'
-import {balanceColumns, returnedAtIssue, tortRecoveredSql} from '../finding.store.ts'
+import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
+import {balanceColumns, initialRepaidAmountSql, tortRecoveredSql} from '../finding.store.ts'
 import {followUpNotWithdrawn} from '../follow-up/follow-up.store.ts'
 import {openFindingStates, setsDueDay} from '../follow-up/follow-up.ts'
-import {listSourceReplies} from '../others/others.store.ts'
+import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from '../rule-subject/rule-subject.store.ts'
 import type {FindingState} from '../tables.ts'
 
@@ -56,7 +56,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     .select([
       ...balanceColumns(day),
       tortRecoveredSql(dayBeforePeriod).as('recoveredBefore'),
-      returnedAtIssue.as('atIssue'),
+      initialRepaidAmountSql.as('atIssue'),
     ])
     .where('finding.issuedOn', 'is not', null)
     .where('finding.state', '<>', 'withdrawn')
@@ -77,10 +77,10 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
   const ids = rows.map(({id}) => id)
   const histories = await loadFollowUpStepsByFinding(db, ids)
   const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
-  const laterReplies = (await listSourceReplies(db, ofOthers)).filter(
+  const laterReplies = (await listRepliesToExternalAuditor(db, ofOthers)).filter(
     (it) => it.sentOn > day && it.withdrawnReason === null,
   )
-  return rows.map(withAgency).map((row) => {
+  return rows.map(withAgencyName).map((row) => {
     const steps = histories.get(row.id) ?? []
     const past = steps.filter(({onDay}) => onDay <= day)
     const then = findingSnapshotOnDate(row, steps, day)
@@ -125,5 +125,5 @@ export async function listWithdrawnFindings(db: Reader, of: Scope) {
           .where('finding.unitId', '=', of.unitId)
           .where('finding.issuedOn', '<=', of.to)
           .where('findingEdition.endedOn', '>=', of.from)
-  return (await query.orderBy('finding.id').execute()).map(withAgency)
+  return (await query.orderBy('finding.id').execute()).map(withAgencyName)
 }

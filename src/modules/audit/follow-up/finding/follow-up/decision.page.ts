@@ -13,7 +13,7 @@ type Reader = Pick<PageReader, 'lang' | 't'>
 const longDay = (day: string | null | undefined, {lang}: Reader) => (day ? formatDay(day, lang, 'long') : null)
 
 /** Returns the present deadline, and the deadline and reason of the agency's request. */
-export async function extensionSummary({db}: Deps, finding: FollowUpFindingRow, reader: Reader) {
+export async function loadExtensionRequestSummary({db}: Deps, finding: FollowUpFindingRow, reader: Reader) {
   const {t} = reader
   const request = (await listEffectiveFollowUps(db, finding.id)).findLast(({kind}) => kind === 'extension-asked')
   return {

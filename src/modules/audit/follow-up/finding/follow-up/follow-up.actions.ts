@@ -4,9 +4,9 @@ import {type AttachResult, attachUploads} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
-import {unlinkedAccountRefusal} from '../../../set-up.ts'
+import {buildAccountWithoutOfficialError} from '../../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
-import {assertWithinDebt, calculateFindingBalance, owesAfterClosure} from '../balance.ts'
+import {assertRepaymentWithinDebt, calculateFindingBalance, owesAfterClosure} from '../balance.ts'
 import {assertNotBarredFromFinding, listBarringImpairments} from '../barring-impairments.ts'
 import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
@@ -25,12 +25,12 @@ import {
   agencyFindingSubject,
   awaitingResponseMessage,
   earliestKnownDate,
-  findLatestSettingSteps,
+  findLatestRepaymentAndDueDateEntries,
   isFindingInFollowUp,
-  isOrderStep,
-  restartsWork,
+  isGovernorOrderEntry,
+  restartsCorrectiveAction,
   verificationFilesSubject,
-  wouldRemoveLateness,
+  wouldMakeCompletionOnTime,
 } from './follow-up.ts'
 
 type LockedFinding = FindingTable & Pick<FollowUpFindingRow, 'responseDueOn' | 'recovered'>
@@ -117,8 +117,9 @@ const inProgressChange = ({state}: FindingTable): Partial<FindingTable> =>
  */
 async function repaidTotalChange(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
   if (returned === null) return {}
-  assertWithinDebt(finding, returned)
-  return (findLatestSettingSteps(await listFindingFollowUps(tx.db, finding.id)).returned?.onDay ?? '') > onDay
+  assertRepaymentWithinDebt(finding, returned)
+  return (findLatestRepaymentAndDueDateEntries(await listFindingFollowUps(tx.db, finding.id)).returned?.onDay ?? '') >
+    onDay
     ? {}
     : {returned}
 }
@@ -159,7 +160,7 @@ export async function decideFindingExtension(tx: Tx, id: string, input: Extensio
   }
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
-  const isOrdered = (await listFindingFollowUps(tx.db, id)).findLast(isOrderStep)?.kind === 'ordered'
+  const isOrdered = (await listFindingFollowUps(tx.db, id)).findLast(isGovernorOrderEntry)?.kind === 'ordered'
   const alert = {key: 'followUp.alert.orderExtended', values: {day: newDueOn}}
   const changes = {dueOn: newDueOn, extensionAskedOn: null}
   await saveFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, changes, isOrdered ? {alert} : {})
@@ -172,7 +173,8 @@ export async function decideFindingExtension(tx: Tx, id: string, input: Extensio
  */
 export async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
   const {kind, officialId} = tx.actor
-  if (kind === 'account' && officialId === null) throw unlinkedAccountRefusal('followUp.problem.unknownOfficial')
+  if (kind === 'account' && officialId === null)
+    throw buildAccountWithoutOfficialError('followUp.problem.unknownOfficial')
   if (officialId === null) return
   const [bar] = await listBarringImpairments(tx.db, finding, officialId, tx.today)
   if (bar) throw forbidden('followUp.problem.barred', {what: bar.what})
@@ -196,7 +198,7 @@ export async function verifyFinding(
   await assertUnbiased(tx, finding)
   assertDay(finding, step.onDay, tx.today)
   const verified = outcome === 'verified'
-  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
+  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsCorrectiveAction)?.onDay ?? ''
   if (verified && step.onDay < day) throw invalidField('onDay', 'followUp.problem.beforeRestart', {day})
   if (verified && uploads.length === 0 && !(await hasAgencyEvidence(tx.db, id)))
     throw invalidField('files', 'followUp.problem.noEvidence')
@@ -214,7 +216,7 @@ export async function verifyFinding(
       ...inProgressChange(finding),
       ...(await repaidTotalChange(tx, finding, returned, step.onDay)),
     },
-    verified && wouldRemoveLateness(finding, step.onDay, tx.today) ? {alert} : {},
+    verified && wouldMakeCompletionOnTime(finding, step.onDay, tx.today) ? {alert} : {},
   )
   return attachUploads(tx, uploads, {subject: verificationFilesSubject, subjectId: row, unitId: finding.unitId})
 }

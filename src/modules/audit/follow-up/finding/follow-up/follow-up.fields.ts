@@ -1,7 +1,7 @@
 // The fields of the forms that follow up a finding.
 
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {roundField} from '#modules/compliance'
+import {dutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {calculateFindingBalance, type FindingRepayment} from '../balance.ts'
@@ -18,7 +18,7 @@ const returned = field.money(
 
 export const followUpFields = {
   onDay,
-  roundCountsFrom: roundField,
+  roundCountsFrom: dutyRoundField,
   words: followUpTextField('follow-ups', 8000),
   returned,
 }
@@ -54,7 +54,7 @@ export const verificationFields = {
 }
 export type Verification = Omit<VersionedInput<typeof verificationFields>, 'files'>
 
-export const unreturnedReasonField = field.textarea(2000, {
+export const unpaidClosureReasonField = field.textarea(2000, {
   label: 'finding.field.unreturnedReason',
   help: 'followUp.unreturned.help',
   neededWhen: 'followUp.unreturned.needed',
@@ -66,7 +66,7 @@ export const unreturnedReasonField = field.textarea(2000, {
  * Returns the widget options for the reason to close with money outstanding, or null to hide the field if nothing is
  * owed. `values` are extra values for its label.
  */
-export function unreturnedReasonWidget(finding: FindingRepayment, values = {}) {
+export function buildUnpaidClosureReasonWidget(finding: FindingRepayment, values = {}) {
   const amount = calculateFindingBalance(finding).outstanding
   return amount ? {values: {...values, amount}} : null
 }

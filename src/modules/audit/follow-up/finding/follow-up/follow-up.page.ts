@@ -21,7 +21,7 @@ import {
   followUpWithdrawalPermissions,
   isCorrectiveActionUnderWay,
   isFindingInFollowUp,
-  isOrderStep,
+  isGovernorOrderEntry,
   progressFilesSubject,
   verificationFilesSubject,
 } from './follow-up.ts'
@@ -88,7 +88,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
       .reverse()
       .map((row) => ({
         what: t(`followUp.kind.${row.kind}`),
-        who: isOrderStep(row) ? t('report.one') : row.recordedByName,
+        who: isGovernorOrderEntry(row) ? t('report.one') : row.recordedByName,
         onDay: row.onDay,
         words: row.words,
         percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),

@@ -1,12 +1,12 @@
 import {canSome, type RecordKind} from '#core'
 import {agencyFindingPath} from '../../auditee/notice.ts'
-import {readableAnswerIds} from '../answer/answer.store.ts'
+import {selectReadableResponseIds} from '../answer/answer.store.ts'
 import {responseFilesSubject} from '../answer/answer.ts'
 import {inspectedEditionIds} from '../edition/edition.store.ts'
 import {findingEditionPath, findingEditionSubject} from '../edition/edition.ts'
 import {findings} from '../finding.store.ts'
-import {visibleSourceReplyIds} from '../others/others.store.ts'
-import {sourceReplyFileSubject} from '../others/others.ts'
+import {selectVisibleExternalReplyIds} from '../others/others.store.ts'
+import {externalReplyFileSubject} from '../others/others.ts'
 import {answerableFindingIds, followUpIds} from './follow-up.store.ts'
 import {agencyFindingSubject, progressFilesSubject, verificationFilesSubject} from './follow-up.ts'
 
@@ -28,7 +28,7 @@ export const followUpRecords: Record<string, RecordKind> = {
   },
   [responseFilesSubject]: {
     label: 'answer.files',
-    readable: (db, ability) => (canSome(ability, 'read', 'Finding') ? readableAnswerIds(db, ability) : null),
+    readable: (db, ability) => (canSome(ability, 'read', 'Finding') ? selectReadableResponseIds(db, ability) : null),
     confidential: true,
   },
   [progressFilesSubject]: {
@@ -37,9 +37,10 @@ export const followUpRecords: Record<string, RecordKind> = {
       canSome(ability, 'read', 'Finding') ? followUpIds(db, ability, 'read', ['progress', 'extension-asked']) : null,
     confidential: true,
   },
-  [sourceReplyFileSubject]: {
+  [externalReplyFileSubject]: {
     label: 'others.reply.record',
-    readable: (db, ability) => (canSome(ability, 'inspect', 'Finding') ? visibleSourceReplyIds(db, ability) : null),
+    readable: (db, ability) =>
+      canSome(ability, 'inspect', 'Finding') ? selectVisibleExternalReplyIds(db, ability) : null,
   },
   [verificationFilesSubject]: {
     label: 'followUp.record.auditor',

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Reader} from '#core'
 import {conflict, forbidden, orNotFound, Refusal} from '#lib'
-import {roundWidget, suggestLinkedRound} from '#modules/compliance'
+import {buildDutyRoundSelect, preselectDutyRoundFromQuery} from '#modules/compliance'
 import {
   type Ctx,
   correctionReason,
@@ -15,15 +15,15 @@ import {
   type ShownForm,
   withdrawalForm,
 } from '#web'
-import {problemAt} from '#web/fields'
-import {wrongFilesForm} from '../../../wrong-files-form.ts'
+import {buildFieldError} from '#web/fields'
+import {buildMistakenFileRemovalForm} from '../../../wrong-files-form.ts'
 import {owesAfterClosure} from '../balance.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {crumbsFromBoard} from '../finding-forms.ts'
-import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
+import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
-import {closureSummary, extensionSummary, verificationSummary} from './decision.page.ts'
+import {closureSummary, loadExtensionRequestSummary, verificationSummary} from './decision.page.ts'
 import {
   assertFindingInFollowUp,
   closeFinding,
@@ -33,11 +33,11 @@ import {
   verifyFinding,
 } from './follow-up.actions.ts'
 import {
+  buildUnpaidClosureReasonWidget,
   extensionFields,
   followUpFields,
   followUpTextField,
-  unreturnedReasonField,
-  unreturnedReasonWidget,
+  unpaidClosureReasonField,
   verificationFields,
 } from './follow-up.fields.ts'
 import {
@@ -47,7 +47,11 @@ import {
   listEffectiveFollowUps,
   listFindingFollowUps,
 } from './follow-up.store.ts'
-import {awaitingResponseMessage, findLatestSettingSteps, followUpWithdrawalPermissions} from './follow-up.ts'
+import {
+  awaitingResponseMessage,
+  findLatestRepaymentAndDueDateEntries,
+  followUpWithdrawalPermissions,
+} from './follow-up.ts'
 import {filesFromAgency, followUpWithdrawal, removeAgencyFiles} from './withdrawal.actions.ts'
 
 const returnedIfOwed = ({toReturn}: FollowUpFindingRow) => (toReturn === null ? {returned: null} : {})
@@ -89,14 +93,14 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     fields: followUpFields,
     widgets: async (row, t) => ({
       ...returnedIfOwed(row),
-      ...roundWidget(await readFindingRounds(deps, row, 'followUp'), t),
+      ...buildDutyRoundSelect(await loadFindingDutyPeriods(deps, row, 'followUp'), t),
     }),
-    suggest: async (row, ctx) => suggestLinkedRound(await readFindingRounds(deps, row, 'followUp'), ctx),
+    suggest: async (row, ctx) => preselectDutyRoundFromQuery(await loadFindingDutyPeriods(deps, row, 'followUp'), ctx),
     run: (tx, {id}, input, {version}) => recordFollowUp(tx, id, {...input, version}),
   })
   form('extension', {
     ...step('extension', 'extend'),
-    ...withSummary(extensionSummary),
+    ...withSummary(loadExtensionRequestSummary),
     requireOpen(row) {
       assertFindingInFollowUp(row)
       if (row.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
@@ -107,7 +111,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       return {newDueOn: request?.newDueOn}
     },
     check: ({outcome, newDueOn}) =>
-      outcome === 'grant' && newDueOn === null ? [problemAt('newDueOn', 'form.required')] : [],
+      outcome === 'grant' && newDueOn === null ? [buildFieldError('newDueOn', 'form.required')] : [],
     run: (tx, {id}, input, {version}) => decideFindingExtension(tx, id, {...input, version}),
   })
   form('verification', {
@@ -133,9 +137,9 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     fields: {
       onDay: field.actDay({label: 'followUp.form.onDay', optional: true}),
       words: followUpTextField('closure'),
-      unreturnedReason: unreturnedReasonField,
+      unreturnedReason: unpaidClosureReasonField,
     },
-    widgets: (row) => ({unreturnedReason: unreturnedReasonWidget(row)}),
+    widgets: (row) => ({unreturnedReason: buildUnpaidClosureReasonWidget(row)}),
     run: (tx, {id}, input, {version}) => closeFinding(tx, id, {...input, version}),
   })
   form('reopening', {
@@ -151,7 +155,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
 
 const fields = {
   returned: field.money({zero: true}, {help: true, optional: true}),
-  dueOn: field.omissible(field.plannedDay({help: true})),
+  dueOn: field.asRemovableField(field.plannedDay({help: true})),
   reason: correctionReason,
 }
 
@@ -164,7 +168,7 @@ function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
   form('files', {
     path: `${findingPath(':id')}/agency-files/removal`,
     load: followable,
-    ...wrongFilesForm(({id}: FindingTable) => filesFromAgency(deps.db, id)),
+    ...buildMistakenFileRemovalForm(({id}: FindingTable) => filesFromAgency(deps.db, id)),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => removeAgencyFiles(tx, id, input, version),
   })
@@ -179,11 +183,11 @@ function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
     }),
     fields,
     async adapt({id, entry}) {
-      const {returned, dueOn} = findLatestSettingSteps(await listEffectiveFollowUps(deps.db, id))
+      const {returned, dueOn} = findLatestRepaymentAndDueDateEntries(await listEffectiveFollowUps(deps.db, id))
       return {...(returned?.id !== entry.id && {returned: null}), ...(dueOn?.id !== entry.id && {dueOn: null})}
     },
     async suggest({id, entry}) {
-      const earlier = findLatestSettingSteps(
+      const earlier = findLatestRepaymentAndDueDateEntries(
         (await listEffectiveFollowUps(deps.db, id)).filter((step) => step.id !== entry.id),
       )
       return {

@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import {pluckIds} from '#lib'
 import {filesOfRecords} from '#services/files'
-import {agencyColumns, withAgency} from '../../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
 import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {balanceColumns} from '../finding.store.ts'
@@ -67,7 +67,7 @@ export async function findPermittedFinding(
     .where('finding.id', '=', id)
     .where(visible(ability, action, 'Finding', 'finding'))
     .executeTakeFirst()
-  return row && withAgency(row)
+  return row && withAgencyName(row)
 }
 
 /** The condition on `followUp` that leaves out steps which were withdrawn as mistakes. */

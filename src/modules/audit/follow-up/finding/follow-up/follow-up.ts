@@ -62,7 +62,7 @@ export const earliestKnownDate = (...days: (Day | null)[]): Day | null => days.f
  * one. A demand from the Auditor General also has a second, later deadline. For an overdue demand, any backdating
  * therefore returns true, even to a date after the first deadline.
  */
-export function wouldRemoveLateness(
+export function wouldMakeCompletionOnTime(
   {dueOn, doneReportedOn, verifiedOn, source}: FindingTable,
   day: Day,
   today: Day,
@@ -73,17 +73,20 @@ export function wouldRemoveLateness(
 
 type Step = Pick<FollowUpTable, 'kind' | 'onDay' | 'percent'>
 
-export const restartsWork = ({kind}: Step): boolean => ['not-verified', 'reopened', 'amended'].includes(kind)
+export const restartsCorrectiveAction = ({kind}: Step): boolean =>
+  ['not-verified', 'reopened', 'amended'].includes(kind)
 
 export const cancelsReportedCompletion = (step: Step): boolean =>
-  restartsWork(step) || step.kind === 'done-returned' || (step.percent ?? 100) < 100
+  restartsCorrectiveAction(step) || step.kind === 'done-returned' || (step.percent ?? 100) < 100
 
 /**
  * Derives from the follow-up steps the dates on which completion was reported and verified. Repeating a report or
  * verification does not move these dates later.
  */
 export function deriveCompletionDates(steps: readonly Step[]): Completion {
-  const verdicts = steps.slice(steps.findLastIndex(restartsWork) + 1).filter(({kind}) => kind === 'verified')
+  const verdicts = steps
+    .slice(steps.findLastIndex(restartsCorrectiveAction) + 1)
+    .filter(({kind}) => kind === 'verified')
   const reports = steps.slice(steps.findLastIndex(cancelsReportedCompletion) + 1)
   const report = reports.find(({kind}) => kind === 'done-confirmed') ?? reports.find(({percent}) => percent === 100)
   return {doneReportedOn: report?.onDay ?? null, verifiedOn: earliestKnownDate(...verdicts.map(({onDay}) => onDay))}
@@ -111,7 +114,7 @@ export const followUpWithdrawalPermissions: Partial<Record<FollowUpKind, 'follow
   'extension-refused': 'extend',
 }
 
-export const isOrderStep = ({kind}: Pick<FollowUpTable, 'kind'>): boolean =>
+export const isGovernorOrderEntry = ({kind}: Pick<FollowUpTable, 'kind'>): boolean =>
   kind === 'ordered' || kind === 'order-lifted'
 
 export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDueOn'>): boolean =>
@@ -121,7 +124,7 @@ export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDu
  * Finds the follow-up entry that last changed a finding's repaid amount, and the entry that last changed its due date.
  * 'Last' goes by the date of the event, not by when it was entered.
  */
-export function findLatestSettingSteps(steps: readonly FollowUpTable[]) {
+export function findLatestRepaymentAndDueDateEntries(steps: readonly FollowUpTable[]) {
   const byDay = steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay))
   return {returned: byDay.findLast(({returned}) => returned !== null), dueOn: byDay.findLast(setsDueDay)}
 }

@@ -6,9 +6,9 @@ import {conflict, invalidField, notFound, pluckIds} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
 import type {Day} from '#thai'
 import {assertNotEvidence} from '../../../fieldwork/paper/evidence.store.ts'
-import type {WrongFilesInput} from '../../../wrong-files-form.ts'
+import type {MistakenFileRemovalInput} from '../../../wrong-files-form.ts'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
-import {assertWithinDebt} from '../balance.ts'
+import {assertRepaymentWithinDebt} from '../balance.ts'
 import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {findings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
@@ -22,7 +22,7 @@ import {
 } from './follow-up.store.ts'
 import {
   deriveCompletionDates,
-  findLatestSettingSteps,
+  findLatestRepaymentAndDueDateEntries,
   followUpWithdrawalPermissions,
   isFindingInFollowUp,
   progressFilesSubject,
@@ -75,13 +75,13 @@ export const followUpWithdrawal = followUps.withdrawal({
     if (action === 'verify') await assertUnbiased(tx, finding)
     const {reason, returned, dueOn} = input
     const others = steps.filter((each) => each !== step)
-    const before = findLatestSettingSteps(others).dueOn
+    const before = findLatestRepaymentAndDueDateEntries(others).dueOn
     const ordered = before?.kind === 'ordered' ? before.newDueOn : null
-    assertWithinDebt(finding, returned)
+    assertRepaymentWithinDebt(finding, returned)
     if (dueOn && ordered && dueOn !== ordered) throw invalidField('dueOn', 'followUp.problem.ordered', {day: ordered})
     if (dueOn && !ordered && (dueOn < (finding.issuedOn ?? '') || dueOn >= (step.newDueOn ?? '')))
       throw invalidField('dueOn', 'auditCorrection.problem.earlierDue')
-    const setters = findLatestSettingSteps(steps)
+    const setters = findLatestRepaymentAndDueDateEntries(steps)
     const changes = {
       ...(action === 'extend' ? derivePendingExtension(others) : deriveLastFollowUpDate(others)),
       ...(action === 'verify' && deriveCompletion(others, finding)),
@@ -116,7 +116,12 @@ async function isVerdictSupported(db: Reader, id: string): Promise<boolean> {
 }
 
 /** @throws Refusal invalid at `wrongScans`; conflict: a verification would be left without evidence */
-export async function removeAgencyFiles(tx: Tx, id: string, {wrongScans, reason}: WrongFilesInput, version: number) {
+export async function removeAgencyFiles(
+  tx: Tx,
+  id: string,
+  {wrongScans, reason}: MistakenFileRemovalInput,
+  version: number,
+) {
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
   const own = pluckIds(await filesFromAgency(tx.db, id))
   if (!wrongScans.every((fileId) => own.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')

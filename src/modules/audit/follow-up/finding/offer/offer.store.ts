@@ -1,12 +1,12 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
-import {agencyColumns, withAgency} from '../../../agency.store.ts'
+import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
 import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
 
 type FindingSelection = {ids: string[]} | {most: number; overdueOn: string}
 
 /** Issued findings that are not closed: those with these ids, or all that are overdue, the oldest due date first. */
-export async function findingsToOffer(db: Reader, ability: Ability, which: FindingSelection) {
+export async function listFindingsForAgenda(db: Reader, ability: Ability, which: FindingSelection) {
   const query = db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
@@ -27,7 +27,7 @@ export async function findingsToOffer(db: Reader, ability: Ability, which: Findi
           .where(sql.raw<boolean>(notCompletedSql))
           .limit(which.most)
           .execute()
-  return rows.map(withAgency)
+  return rows.map(withAgencyName)
 }
 
 export const selectFindingOwner = (db: Reader, id: string) =>

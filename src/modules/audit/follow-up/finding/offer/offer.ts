@@ -3,15 +3,15 @@
 import {canSome} from '#core'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay} from '#thai'
-import {findingsToOffer, selectFindingOwner} from './offer.store.ts'
+import {listFindingsForAgenda, selectFindingOwner} from './offer.store.ts'
 
 const long = (day: string | null) => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
-export const offeredFindings: AgendaProposalKind = {
+export const findingAgendaProposals: AgendaProposalKind = {
   label: 'finding.offered',
   may: (ability) => canSome(ability, 'follow-up', 'Finding'),
   async offers({db, clock}, ability, which) {
-    const rows = await findingsToOffer(db, ability, 'ids' in which ? which : {...which, overdueOn: clock.today()})
+    const rows = await listFindingsForAgenda(db, ability, 'ids' in which ? which : {...which, overdueOn: clock.today()})
     return rows.map(({id, unitId, title, agencyName, issuedOn, dueOn, recommendation}) => ({
       id,
       unitId,

@@ -2,9 +2,9 @@ import {type Deps, hasChangedFields, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {attachUploads} from '#services/files'
 import type {Upload} from '#web'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {agenciesById} from '../../../agencies.ts'
-import {auditUnits} from '../../../planning/auditor/auditor.store.ts'
+import {listOpenAuditUnits} from '../../../planning/auditor/auditor.store.ts'
 import {assertNotBarredFromFinding} from '../barring-impairments.ts'
 import {findings} from '../finding.store.ts'
 import {assertFindingInFollowUp, lockFindingForFollowUp} from '../follow-up/follow-up.actions.ts'
@@ -12,9 +12,14 @@ import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {nextReplyDueDate} from './demand.ts'
-import type {ExternalFindingCorrection, ExternalFindingInput, SourceReplyInput} from './others.fields.ts'
-import {findVisibleAuditableArea, listFindingsOfSameLetter, listSourceReplies, sourceReplies} from './others.store.ts'
-import {findLastSourceReply, sourceReplyFileSubject, validateSourceReplyDates} from './others.ts'
+import type {ExternalAuditorReplyInput, ExternalFindingCorrection, ExternalFindingInput} from './others.fields.ts'
+import {
+  externalAuditorReplies,
+  findVisibleAuditableArea,
+  listFindingsOfSameLetter,
+  listRepliesToExternalAuditor,
+} from './others.store.ts'
+import {externalReplyFileSubject, findLastReplyToExternalAuditor, validateExternalReplyDates} from './others.ts'
 
 /**
  * Registers a finding of another body. The agency sees it at once, but not the scan of the letter.
@@ -26,7 +31,7 @@ export async function registerExternalFinding(
   input: ExternalFindingInput,
   scans: readonly Upload[] = [],
 ): Promise<string> {
-  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  const unit = (await listOpenAuditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
   tx.require('draft', 'Finding', {unitId})
   const problems = await validateExternalFinding(tx, input, null)
@@ -103,7 +108,9 @@ async function validateAgainstHistory(tx: Tx, row: FindingTable, input: External
     problems.push({field: 'agencyId', message: {key: 'followUp.problem.agencyAtWork'}})
   if (days[0] !== undefined && input.issuedOn > days[0])
     problems.push({field: 'issuedOn', message: {key: 'followUp.problem.issuedAfterWork', values: {day: days[0]}}})
-  const [replied] = (await listSourceReplies(tx.db, [row.id])).filter(({withdrawnReason}) => withdrawnReason === null)
+  const [replied] = (await listRepliesToExternalAuditor(tx.db, [row.id])).filter(
+    ({withdrawnReason}) => withdrawnReason === null,
+  )
   if (replied && input.issuedOn > replied.sentOn)
     problems.push({field: 'issuedOn', message: {key: 'others.problem.afterReply', values: {day: replied.sentOn}}})
   if (input.toReturn !== row.toReturn && (input.toReturn ?? 0) < (row.returned ?? 0))
@@ -128,25 +135,25 @@ async function lockExternalFinding(tx: Tx, id: string, version: number | null): 
  * @throws Refusal not-found: the finding does not exist or belongs to an engagement; forbidden; conflict: it has
  * changed meanwhile; invalid
  */
-export async function recordSourceReply(
+export async function recordReplyToExternalAuditor(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: SourceReplyInput,
+  input: ExternalAuditorReplyInput,
   uploads: readonly Upload[],
 ): Promise<void> {
   const row = await lockExternalFinding(tx, id, input.version)
   const same = new Set((await listFindingsOfSameLetter(tx.db, row)).map((other) => other.id))
   const problems = [
-    ...validateSourceReplyDates(input, row, tx.today),
-    ...(input.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
+    ...validateExternalReplyDates(input, row, tx.today),
+    ...(input.also.every((other) => same.has(other)) ? [] : [buildFieldError('also', 'form.choiceUnknown')]),
   ]
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, words: text, nextDueOn, roundCountsFrom = null} = input
   for (const findingId of [id, ...input.also]) {
     const each = await findings.locked(tx, findingId, null)
     await assertNotBarredFromFinding(tx, each)
-    const reply = await sourceReplies.insert(tx, {
+    const reply = await externalAuditorReplies.insert(tx, {
       findingId,
       letter,
       sentOn,
@@ -156,7 +163,7 @@ export async function recordSourceReply(
     })
     // Replies can be entered out of order, so this reply may not be the most recent. The next reply's deadline is
     // calculated from the latest sending date of all replies.
-    const latestSentOn = (await listSourceReplies(tx.db, [findingId]))
+    const latestSentOn = (await listRepliesToExternalAuditor(tx.db, [findingId]))
       .filter(({withdrawnReason}) => withdrawnReason === null)
       .reduce((latest, sent) => (sent.sentOn > latest ? sent.sentOn : latest), sentOn)
     const replyDueOn = await nextReplyDueDate(deps, tx.db, each, latestSentOn, nextDueOn)
@@ -164,17 +171,17 @@ export async function recordSourceReply(
       ...reply.payload,
       ...(text && {reason: text}),
     })
-    await attachUploads(tx, uploads, {subject: sourceReplyFileSubject, subjectId: reply.id, unitId: each.unitId})
+    await attachUploads(tx, uploads, {subject: externalReplyFileSubject, subjectId: reply.id, unitId: each.unitId})
   }
 }
 
 /** Withdraws the last reply, which was recorded by mistake, and restores the previous due date for replying. */
-export const sourceReplyWithdrawal = findings.withdrawal({
+export const externalAuditorReplyWithdrawal = findings.withdrawal({
   lock: lockExternalFinding,
   async apply(tx, row, {reason}: ReasonOnlyInput) {
-    const reply = findLastSourceReply(await listSourceReplies(tx.db, [row.id]))
+    const reply = findLastReplyToExternalAuditor(await listRepliesToExternalAuditor(tx.db, [row.id]))
     if (!reply) throw conflict('others.problem.noReply')
-    const payload = await sourceReplies.update(tx, reply, {withdrawnReason: reason})
+    const payload = await externalAuditorReplies.update(tx, reply, {withdrawnReason: reason})
     await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...payload, reason})
   },
 })

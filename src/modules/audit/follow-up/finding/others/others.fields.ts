@@ -1,10 +1,10 @@
 // The fields of a finding of another body, and of the reply to that body.
 
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {roundField} from '#modules/compliance'
+import {dutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalTickedValues, problemAt, requiredText} from '#web/fields'
+import {buildFieldError, optionalTickedValues, requiredText} from '#web/fields'
 import {externalFindingSources} from './others.ts'
 
 type Source = (typeof externalFindingSources)[number] | 'own'
@@ -16,7 +16,7 @@ const sourceField = (sources: readonly Source[]) =>
  * A variant of the 'reported by' field whose only choice is the audit unit itself. It is used for the unit's own
  * findings from before it kept records in Mukda.
  */
-export const ownSourceField = sourceField(['own'])
+export const legacyFindingSourceField = sourceField(['own'])
 
 /** The fields about the letter that reported the finding. `issuedOn` is the letter's date. */
 const letterFields = {
@@ -59,22 +59,25 @@ export const validateExternalFindingDates = ({issuedOn = '', ...days}: Partial<E
   (['dueOn', 'receivedOn', 'replyDueOn'] as const)
     .filter((name) => (days[name] ?? issuedOn) < issuedOn)
     .map((name) =>
-      problemAt(name, name === 'dueOn' ? 'followUp.problem.dueBeforeIssue' : 'others.problem.beforeLetter'),
+      buildFieldError(name, name === 'dueOn' ? 'followUp.problem.dueBeforeIssue' : 'others.problem.beforeLetter'),
     )
 
 /**
  * The fields of a reply to another body. `also` selects other findings of the same letter that the reply covers.
  * `nextDueOn` is when a further reply is due.
  */
-export const sourceReplyFields = {
+export const externalAuditorReplyFields = {
   letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
   sentOn: field.actDay({label: 'finding.field.replySentOn'}),
-  roundCountsFrom: roundField,
+  roundCountsFrom: dutyRoundField,
   also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, optionalTickedValues()),
   words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
   nextDueOn: field.plannedDay({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
   files: scanField('others.reply.files'),
 }
-export type SourceReplyInput = Omit<VersionedInput<typeof sourceReplyFields>, 'files' | 'roundCountsFrom'> & {
+export type ExternalAuditorReplyInput = Omit<
+  VersionedInput<typeof externalAuditorReplyFields>,
+  'files' | 'roundCountsFrom'
+> & {
   roundCountsFrom?: Day | null
 }

@@ -6,34 +6,34 @@ import {fact, type PanelLoader} from '#web'
 import {auditablePath} from '../../../planning/universe/auditable.ts'
 import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
-import type {SourceReplyTable} from '../tables.ts'
-import {findVisibleAuditableArea, listFindingsOfSameLetter, listSourceReplies} from './others.store.ts'
+import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
+import type {ExternalAuditorReplyTable} from '../tables.ts'
+import {findVisibleAuditableArea, listFindingsOfSameLetter, listRepliesToExternalAuditor} from './others.store.ts'
 import {
+  buildExternalReplyBadge,
   externalFindingsPath,
-  findLastSourceReply,
+  externalReplyFileSubject,
+  findLastReplyToExternalAuditor,
   isAuditorGeneralDemand,
-  sourceReplyBadge,
-  sourceReplyFileSubject,
 } from './others.ts'
 
-export const sourceLetterPanels: PanelLoader = async (deps, {ability}, {subject, id}, lang) => {
+export const loadExternalFindingLetterPanels: PanelLoader = async (deps, {ability}, {subject, id}, lang) => {
   const {db, clock} = deps
   const row = subject === 'Finding' ? await findings.one(db, ability, id) : undefined
   if (!row || row.engagementId !== null) return []
   const t = translator(lang)
-  const sent = await listSourceReplies(db, [id])
+  const sent = await listRepliesToExternalAuditor(db, [id])
   const files = await listFileViewsByRecord(
     deps,
-    sourceReplyFileSubject,
+    externalReplyFileSubject,
     sent.map((reply) => reply.id),
     t,
   )
   const about = await findVisibleAuditableArea(db, ability, row.auditableId)
   const works = can(ability, 'follow-up', 'Finding', row)
-  const last = findLastSourceReply(sent)
+  const last = findLastReplyToExternalAuditor(sent)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
-  const rounds = isAuditorGeneralDemand(row) ? await readFindingRounds(deps, row, 'demandReport') : []
+  const rounds = isAuditorGeneralDemand(row) ? await loadFindingDutyPeriods(deps, row, 'demandReport') : []
   const today = clock.today()
   const skippedRounds = rounds.flatMap(({key, name, act, dueOn}) =>
     name && !act && dueOn && dueOn < today && dueOn !== row.replyDueOn
@@ -44,7 +44,7 @@ export const sourceLetterPanels: PanelLoader = async (deps, {ability}, {subject,
    * Describes how late a reply was sent, or returns null. A reply for a specific reporting round is compared with that
    * round's deadline.
    */
-  function describeLateness(reply: SourceReplyTable) {
+  function describeLateness(reply: ExternalAuditorReplyTable) {
     const round = reply.roundCountsFrom ? rounds.find(({act}) => act?.id === reply.id) : undefined
     const dueOn = round?.dueOn ?? reply.wasDueOn
     return dueOn !== null && reply.sentOn > dueOn
@@ -52,7 +52,7 @@ export const sourceLetterPanels: PanelLoader = async (deps, {ability}, {subject,
       : null
   }
   const model = {
-    standing: sourceReplyBadge(row, last, today, t),
+    standing: buildExternalReplyBadge(row, last, today, t),
     skippedRounds,
     facts: [
       fact(t('followUp.otherForm.source'), t(`followUp.source.${row.source}`)),

@@ -2,11 +2,11 @@
 
 import {translator} from '#core'
 import {type DocumentBlock, type DocumentBody, headingBlock} from '#services/approvals'
-import {typedBlocks} from '#thai'
+import {parseTextIntoBlocks} from '#thai'
 import {findingAmountBlocks, longDay} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
 import {findingTextParts} from '../finding.ts'
-import type {FindingTable, SourceReplyTable} from '../tables.ts'
+import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
 
 const t = translator('th')
 
@@ -16,7 +16,7 @@ export const formatFindingSource = ({source, sourceLetter}: Pick<FindingTable, '
 /** Builds the printed sheet of another body's finding, omitting its empty parts. */
 export function externalFindingSheet(
   row: FindingRow,
-  replies: readonly SourceReplyTable[],
+  replies: readonly ExternalAuditorReplyTable[],
   historyBlocks: DocumentBlock[],
 ): DocumentBody {
   const facts: [string, string | null][] = [
@@ -35,7 +35,7 @@ export function externalFindingSheet(
     blocks: [
       {kind: 'facts', rows: facts.flatMap(([label, value]) => (value ? [{label, value}] : []))},
       ...findingTextParts.flatMap((part) =>
-        row[part] ? [headingBlock(t(`finding.field.${part}`)), ...typedBlocks(row[part])] : [],
+        row[part] ? [headingBlock(t(`finding.field.${part}`)), ...parseTextIntoBlocks(row[part])] : [],
       ),
       ...findingAmountBlocks(row),
       ...historyBlocks,

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {roundWidget, suggestLinkedRound} from '#modules/compliance'
+import {buildDutyRoundSelect, preselectDutyRoundFromQuery} from '#modules/compliance'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, withdrawalForm} from '#web'
 import {agenciesById, agencyOptions} from '../../../agencies.ts'
@@ -12,30 +12,30 @@ import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {boardCrumb, crumbsFromBoard} from '../finding-forms.ts'
 import {assertFindingInFollowUp} from '../follow-up/follow-up.actions.ts'
-import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
+import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {resolveDemandDueDates} from './demand.ts'
 import {
   correctExternalFinding,
-  recordSourceReply,
+  externalAuditorReplyWithdrawal,
+  recordReplyToExternalAuditor,
   registerExternalFinding,
-  sourceReplyWithdrawal,
 } from './others.actions.ts'
 import {
+  externalAuditorReplyFields,
   externalFindingCorrectionFields,
   externalFindingFields,
-  ownSourceField,
-  sourceReplyFields,
+  legacyFindingSourceField,
   validateExternalFindingDates,
 } from './others.fields.ts'
 import {
   findVisibleAuditableArea,
   listAuditableAreasSince,
   listFindingsOfSameLetter,
-  listSourceReplies,
+  listRepliesToExternalAuditor,
 } from './others.store.ts'
-import {externalFindingsPath, findLastSourceReply, validateSourceReplyDates} from './others.ts'
+import {externalFindingsPath, findLastReplyToExternalAuditor, validateExternalReplyDates} from './others.ts'
 
 const findingRoute = findingPath(':id')
 
@@ -43,7 +43,7 @@ const findingRoute = findingPath(':id')
  * Registers the routes for findings made by other bodies. Call this before registering the routes of a single finding,
  * whose `:id` would also match these addresses.
  */
-export function otherFindingRoutes(router: Routes, deps: Deps): void {
+export function externalFindingRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'finding', keyOf: () => 'followUp.otherForm', above: (_, t) => [boardCrumb(t)]})(
     'new',
     {
@@ -88,7 +88,7 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     load: loadOther('draft'),
     requireOpen: assertFindingInFollowUp,
     fields: externalFindingCorrectionFields,
-    adapt: ({source}) => (source === 'own' ? {source: ownSourceField} : {}),
+    adapt: ({source}) => (source === 'own' ? {source: legacyFindingSourceField} : {}),
     widgets: (row, _, ctx) => loadOtherFindingOptions(ctx, deps, row, row.severity),
     values: (row) => row,
     version: (row) => row.version,
@@ -101,7 +101,7 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     model: buildFindingFormModel,
     check: validateExternalFindingDates,
     async run(tx, {id, dueOn}, input, {version}) {
-      const repliedOn = findLastSourceReply(await listSourceReplies(tx.db, [id]))?.sentOn ?? null
+      const repliedOn = findLastReplyToExternalAuditor(await listRepliesToExternalAuditor(tx.db, [id]))?.sentOn ?? null
       await correctExternalFinding(tx, id, {
         ...input,
         ...(await resolveDemandDueDates(deps, tx.db, input, repliedOn, dueOn)),
@@ -112,12 +112,12 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
   })
   form('reply', {
     path: `${findingRoute}/source-reply`,
-    fields: sourceReplyFields,
+    fields: externalAuditorReplyFields,
     async widgets(row, t) {
       const options = (await listFindingsOfSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
       return {
         also: options.length > 0 ? {options} : null,
-        ...roundWidget(await readFindingRounds(deps, row, 'demandReport'), t),
+        ...buildDutyRoundSelect(await loadFindingDutyPeriods(deps, row, 'demandReport'), t),
       }
     },
     async suggest(row, ctx) {
@@ -125,22 +125,23 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
         also: (await listFindingsOfSameLetter(deps.db, row))
           .filter(({replyDueOn}) => replyDueOn !== null)
           .map(({id}) => id),
-        ...suggestLinkedRound(await readFindingRounds(deps, row, 'demandReport'), ctx),
+        ...preselectDutyRoundFromQuery(await loadFindingDutyPeriods(deps, row, 'demandReport'), ctx),
       }
     },
     version: (row) => row.version,
     lead: (row, t) => ({source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''}),
     page: (_, t) => ({verb: t('others.reply.title')}),
-    check: (input, row) => validateSourceReplyDates(input, row, deps.clock.today()),
-    run: (tx, {id}, {files, ...input}, {version}) => recordSourceReply(tx, deps, id, {...input, version}, files),
+    check: (input, row) => validateExternalReplyDates(input, row, deps.clock.today()),
+    run: (tx, {id}, {files, ...input}, {version}) =>
+      recordReplyToExternalAuditor(tx, deps, id, {...input, version}, files),
     flash: 'others.said.replied',
   })
   form('withdrawal', {
     path: `${findingRoute}/source-reply/withdrawal`,
-    ...withdrawalForm(deps, sourceReplyWithdrawal),
+    ...withdrawalForm(deps, externalAuditorReplyWithdrawal),
     fields: {reason: field.textarea(2000, {label: 'others.withdrawal.reason', rows: 3})},
     async lead({id}) {
-      const last = findLastSourceReply(await listSourceReplies(deps.db, [id]))
+      const last = findLastReplyToExternalAuditor(await listRepliesToExternalAuditor(deps.db, [id]))
       if (!last) throw conflict('others.problem.noReply')
       return {letter: last.letter, day: last.sentOn}
     },

@@ -1,9 +1,9 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import type {Day} from '#thai'
-import type {FindingTable, SourceReplyTable} from '../tables.ts'
+import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
 
-export const sourceReplies = withEvents('sourceReply', {
+export const externalAuditorReplies = withEvents('sourceReply', {
   subject: 'Finding',
   of: 'findingId',
   event: 'audit.finding',
@@ -18,13 +18,16 @@ export const sourceReplies = withEvents('sourceReply', {
 /**
  * Lists the replies sent to the bodies that reported these findings, in recording order, including withdrawn replies.
  */
-export const listSourceReplies = async (db: Reader, findingIds: readonly string[]): Promise<SourceReplyTable[]> =>
+export const listRepliesToExternalAuditor = async (
+  db: Reader,
+  findingIds: readonly string[],
+): Promise<ExternalAuditorReplyTable[]> =>
   findingIds.length === 0
     ? []
     : db.selectFrom('sourceReply').selectAll().where('findingId', 'in', findingIds).orderBy('id').execute()
 
 /** Builds a subquery for the IDs of replies whose findings the user may inspect. */
-export const visibleSourceReplyIds = (db: Reader, ability: Ability) =>
+export const selectVisibleExternalReplyIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('sourceReply')
     .innerJoin('finding', 'finding.id', 'sourceReply.findingId')

@@ -3,14 +3,14 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type Day, daysBetween} from '#thai'
-import {problemAt} from '#web/fields'
+import {buildFieldError} from '#web/fields'
 import {findingsPath} from '../finding.ts'
-import type {FindingTable, SourceReplyTable} from '../tables.ts'
+import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
 
 export const externalFindingsPath = `${findingsPath}/others`
 
 /** The subject name under which the attachments of a reply to another body are stored. */
-export const sourceReplyFileSubject = 'SourceReply'
+export const externalReplyFileSubject = 'SourceReply'
 
 /** The external bodies that audit or inspect a province. Their labels are the messages `followUp.source.<source>`. */
 export const externalFindingSources = [
@@ -29,29 +29,29 @@ export const isAuditorGeneralDemand = ({source}: Pick<FindingTable, 'source'>): 
 
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
 
-export function validateSourceReplyDates(
+export function validateExternalReplyDates(
   {sentOn, nextDueOn}: ReplyDays,
   {issuedOn}: FindingTable,
   today: Day,
 ): Problem[] {
   if (sentOn === undefined) return []
   return [
-    ...(sentOn > today ? [problemAt('sentOn', 'audit.problem.notYet')] : []),
-    ...(issuedOn !== null && sentOn < issuedOn ? [problemAt('sentOn', 'others.problem.beforeLetter')] : []),
-    ...(nextDueOn && nextDueOn <= sentOn ? [problemAt('nextDueOn', 'others.problem.nextEarlier')] : []),
+    ...(sentOn > today ? [buildFieldError('sentOn', 'audit.problem.notYet')] : []),
+    ...(issuedOn !== null && sentOn < issuedOn ? [buildFieldError('sentOn', 'others.problem.beforeLetter')] : []),
+    ...(nextDueOn && nextDueOn <= sentOn ? [buildFieldError('nextDueOn', 'others.problem.nextEarlier')] : []),
   ]
 }
 
-export const findLastSourceReply = (all: readonly SourceReplyTable[]) =>
+export const findLastReplyToExternalAuditor = (all: readonly ExternalAuditorReplyTable[]) =>
   all.findLast(({withdrawnReason}) => withdrawnReason === null)
 
 /**
  * Builds a badge with the due date of the reply owed to the reporting body, or else the date of the last reply. Returns
  * null if no reply is owed and none was sent.
  */
-export function sourceReplyBadge(
+export function buildExternalReplyBadge(
   {replyDueOn: day}: Pick<FindingTable, 'replyDueOn'>,
-  last: SourceReplyTable | undefined,
+  last: ExternalAuditorReplyTable | undefined,
   today: Day,
   t: Translate,
 ) {

@@ -1,10 +1,10 @@
 // The duties that can recur for one finding: follow-ups, reports to the Auditor General, and the agency's responses.
 import type {Occurrence} from '#core/rules'
-import {type IntervalOccurrence, intervalOccurrences, numberedOccurrence} from '#modules/compliance'
+import {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals} from '#modules/compliance'
 import {bangkokDay, type Day} from '#thai'
 import {isAuditorGeneralDemand} from '../others/others.ts'
-import type {SourceReplyTable} from '../tables.ts'
-import {type FindingFacts, isFollowUp, type StoredFollowUpStep} from './rule-subject.store.ts'
+import type {ExternalAuditorReplyTable} from '../tables.ts'
+import {type FindingComplianceData, isFollowUp, type StoredFollowUpStep} from './rule-subject.store.ts'
 
 export const findingSubjectName = 'audit-finding'
 
@@ -14,7 +14,7 @@ export const findingRules = {
   demandReport: 'state-audit/demand-reported',
 }
 
-type Origin = Pick<FindingFacts, 'engagementId' | 'source' | 'issuedOn' | 'lastFollowedUpOn' | 'recordedAt'>
+type Origin = Pick<FindingComplianceData, 'engagementId' | 'source' | 'issuedOn' | 'lastFollowedUpOn' | 'recordedAt'>
 
 /**
  * Returns the date from which a finding's follow-up history is complete, and the follow-ups since that date. An
@@ -31,22 +31,22 @@ function knownFollowUps(finding: Origin, steps: readonly StoredFollowUpStep[]) {
     : {startsOn: finding.issuedOn, followUps}
 }
 
-type Duty = Omit<Parameters<typeof intervalOccurrences>[0], 'startsOn'> & {startsOn: Day | null}
+type Duty = Omit<Parameters<typeof listDutyIntervals>[0], 'startsOn'> & {startsOn: Day | null}
 
 type Timing = Omit<Duty, 'startsOn' | 'acts'>
 
 /** Lists the intervals in which the auditors must follow up a finding. */
-export function followUpOccurrences(finding: Origin, steps: readonly StoredFollowUpStep[], timing: Timing) {
+export function listRequiredFollowUpPeriods(finding: Origin, steps: readonly StoredFollowUpStep[], timing: Timing) {
   const {startsOn, followUps} = knownFollowUps(finding, steps)
   const acts = followUps.map(({id, onDay, roundCountsFrom}) => ({id, day: onDay, roundCountsFrom}))
   return intervalsWhileOpen(steps, {...timing, startsOn, acts})
 }
 
 /** Lists the intervals in which a report is owed to the Auditor General. Findings of other sources have none. */
-export function demandReportOccurrences(
-  finding: Pick<FindingFacts, 'source' | 'receivedOn'>,
+export function listAuditorGeneralReportPeriods(
+  finding: Pick<FindingComplianceData, 'source' | 'receivedOn'>,
   steps: readonly StoredFollowUpStep[],
-  replies: readonly SourceReplyTable[],
+  replies: readonly ExternalAuditorReplyTable[],
   timing: Timing,
 ) {
   const acts = replies
@@ -69,7 +69,7 @@ function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): I
     steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
   const closures = datesOf('closed')
   const occurrences = [duty.startsOn, ...datesOf('reopened')].flatMap((startsOn, index) =>
-    intervalOccurrences({
+    listDutyIntervals({
       ...duty,
       startsOn,
       acts: duty.acts.filter(({day}) => day > (closures[index - 1] ?? '')),
@@ -80,7 +80,7 @@ function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): I
   // when the other intervals are numbered.
   const numbered = occurrences
     .filter(({name}) => name)
-    .map((each, index) => ({...each, ...numberedOccurrence(index + 1)}))
+    .map((each, index) => ({...each, ...buildNumberedOccurrenceLabel(index + 1)}))
   return [...occurrences.filter(({name}) => !name), ...numbered]
 }
 
@@ -89,8 +89,8 @@ function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): I
  * closure ends the duty to respond. In both cases, a deadline that had already passed without a response remains a
  * breach.
  */
-export function responseOccurrences(
-  {issuedOn, reissuedOn, respondedOn, closedOn}: FindingFacts,
+export function listAgencyResponsePeriods(
+  {issuedOn, reissuedOn, respondedOn, closedOn}: FindingComplianceData,
   steps: readonly StoredFollowUpStep[],
   today: Day,
   deadlineAfter: (issuedOn: Day) => Day | null,
@@ -107,6 +107,6 @@ export function responseOccurrences(
   })
   return periods.map((each, index) => ({
     ...each,
-    ...(periods.length > 1 ? numberedOccurrence(index + 1) : {key: '', name: ''}),
+    ...(periods.length > 1 ? buildNumberedOccurrenceLabel(index + 1) : {key: '', name: ''}),
   }))
 }

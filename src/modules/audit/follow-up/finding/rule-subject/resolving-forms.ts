@@ -2,8 +2,8 @@
 // agency's, because auditors can enter what the agency sent by letter.
 
 import {can} from '#core'
-import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
-import {roundFormPath} from '#modules/compliance'
+import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
+import {addDutyRoundToPath} from '#modules/compliance'
 import {findSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../../paper-entry-form.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
@@ -11,17 +11,17 @@ import {findAmendmentObstacle, findingEditionPath, findingEditionSubject, isEdit
 import {findingPath} from '../finding.ts'
 import {type FollowUpFindingRow, findPermittedFinding} from '../follow-up/follow-up.store.ts'
 import {awaitingResponseMessage, isFindingInFollowUp} from '../follow-up/follow-up.ts'
-import {listSourceReplies} from '../others/others.store.ts'
-import {findLastSourceReply} from '../others/others.ts'
+import {listRepliesToExternalAuditor} from '../others/others.store.ts'
+import {findLastReplyToExternalAuditor} from '../others/others.ts'
 import {findingRules} from './occurrences.ts'
-import {readFindingRounds} from './rule-subject.rounds.ts'
+import {loadFindingDutyPeriods} from './rule-subject.rounds.ts'
 import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
-export async function findingResolvingForm(
+export async function findFormToFixFindingBreach(
   id: string,
   _fact: string,
-  context: ResolvingFormContext,
-): Promise<ResolvingForm> {
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'follow-up', 'Finding', {id, unitId})
   const finding = await findPermittedFinding(deps.db, caller.ability, 'inspect', id)
@@ -30,16 +30,16 @@ export async function findingResolvingForm(
   return typeof form === 'string' ? {href: form, isAllowed, role: 'auditor'} : form
 }
 
-async function findForm(finding: FollowUpFindingRow, context: ResolvingFormContext): Promise<ResolvingForm> {
+async function findForm(finding: FollowUpFindingRow, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {deps, ruleId, occurrence, isPast} = context
   const {id, state} = finding
   const path = findingPath(id)
   if (ruleId === findingRules.demandReport)
-    return isPast ? findReplyWithdrawalPath(finding, context) : roundFormPath(`${path}/source-reply`, occurrence)
+    return isPast ? findReplyWithdrawalPath(finding, context) : addDutyRoundToPath(`${path}/source-reply`, occurrence)
   if (ruleId === findingRules.followUp && isPast) return findFollowUpWithdrawalPath(finding, context)
   if (!isFindingInFollowUp(finding))
     return state === 'closed' && finding.engagementState !== 'closed' ? `${path}/reopening` : null
-  if (ruleId === findingRules.followUp) return roundFormPath(`${path}/follow-ups`, occurrence)
+  if (ruleId === findingRules.followUp) return addDutyRoundToPath(`${path}/follow-ups`, occurrence)
   if (ruleId === 'internal-auditors/finding-five-parts') return findTextCorrectionForm(finding, context)
   if (ruleId === findingRules.response)
     return isPast
@@ -57,9 +57,10 @@ const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit
  * Returns the path of the form that withdraws the reply behind a compliance result. Returns null unless that reply is
  * the finding's last, because earlier replies cannot be withdrawn.
  */
-async function findReplyWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: ResolvingFormContext) {
-  const act = (await readFindingRounds(deps, finding, 'demandReport')).find(({key}) => key === occurrence)?.act
-  const isLast = act && act.id === findLastSourceReply(await listSourceReplies(deps.db, [finding.id]))?.id
+async function findReplyWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: FormToFixBreachContext) {
+  const act = (await loadFindingDutyPeriods(deps, finding, 'demandReport')).find(({key}) => key === occurrence)?.act
+  const isLast =
+    act && act.id === findLastReplyToExternalAuditor(await listRepliesToExternalAuditor(deps.db, [finding.id]))?.id
   return isLast ? `${findingPath(finding.id)}/source-reply/withdrawal` : null
 }
 
@@ -67,8 +68,8 @@ async function findReplyWithdrawalPath(finding: FollowUpFindingRow, {deps, occur
  * Returns the path of the form that withdraws the follow-up behind a compliance result, or null if the follow-up cannot
  * be withdrawn.
  */
-async function findFollowUpWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: ResolvingFormContext) {
-  const act = (await readFindingRounds(deps, finding, 'followUp')).find(({key}) => key === occurrence)?.act
+async function findFollowUpWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: FormToFixBreachContext) {
+  const act = (await loadFindingDutyPeriods(deps, finding, 'followUp')).find(({key}) => key === occurrence)?.act
   const steps = (await loadFollowUpStepsByFinding(deps.db, [finding.id])).get(finding.id) ?? []
   const step = steps.find(({id}) => id === act?.id)
   const canWithdraw = step?.kind === 'followed-up' || isFindingInFollowUp(finding)
@@ -76,7 +77,7 @@ async function findFollowUpWithdrawalPath(finding: FollowUpFindingRow, {deps, oc
   return `${findingPath(finding.id)}/follow-ups/${step.id}/mistake`
 }
 
-async function findTextCorrectionForm(finding: FollowUpFindingRow, context: ResolvingFormContext) {
+async function findTextCorrectionForm(finding: FollowUpFindingRow, context: FormToFixBreachContext) {
   const {id, engagementState} = finding
   if (engagementState === null) return `${findingPath(id)}/correction`
   if (findAmendmentObstacle(finding, {state: engagementState})) return null

@@ -3,12 +3,17 @@
 import type {Deps} from '#core'
 import {type DutyRound, loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import type {Day} from '#thai'
-import {listSourceReplies} from '../others/others.store.ts'
+import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import type {FindingTable} from '../tables.ts'
-import {demandReportOccurrences, findingRules, findingSubjectName, followUpOccurrences} from './occurrences.ts'
+import {
+  findingRules,
+  findingSubjectName,
+  listAuditorGeneralReportPeriods,
+  listRequiredFollowUpPeriods,
+} from './occurrences.ts'
 import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
-export async function readFindingRounds(
+export async function loadFindingDutyPeriods(
   deps: Deps,
   finding: FindingTable,
   duty: 'followUp' | 'demandReport',
@@ -21,7 +26,7 @@ export async function readFindingRounds(
   const timing = {endedOn: finding.closedOn, today: clock.today(), recordsBeginOn, deadlineAfter}
   const occurrences =
     duty === 'followUp'
-      ? followUpOccurrences(finding, steps, timing)
-      : demandReportOccurrences(finding, steps, await listSourceReplies(db, [finding.id]), timing)
+      ? listRequiredFollowUpPeriods(finding, steps, timing)
+      : listAuditorGeneralReportPeriods(finding, steps, await listRepliesToExternalAuditor(db, [finding.id]), timing)
   return occurrences.map((occurrence) => ({...occurrence, dueOn: deadlineAfter(occurrence.countsFrom)}))
 }

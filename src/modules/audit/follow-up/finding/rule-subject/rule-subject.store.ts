@@ -25,15 +25,15 @@ const findings = (db: Reader) =>
 const isWritten = (part: (typeof parts)[number]) =>
   sql<number>`case when coalesce(${sql.ref(`finding.${part}`)}, '') = '' then 0 else 1 end`
 
-export type FindingFacts = Awaited<ReturnType<ReturnType<typeof findings>['execute']>>[number]
+export type FindingComplianceData = Awaited<ReturnType<ReturnType<typeof findings>['execute']>>[number]
 
-type FollowUpColumns = Pick<FindingFacts, 'dueOn' | 'lastFollowedUpOn' | 'closedOn' | 'closureVerified'>
+type FollowUpColumns = Pick<FindingComplianceData, 'dueOn' | 'lastFollowedUpOn' | 'closedOn' | 'closureVerified'>
 
 /**
  * Loads the facts for a batch of issued findings. Drafts are internal to the audit unit and withdrawn findings impose
  * no duties, so both are excluded.
  */
-export async function loadFindingFacts(db: Reader, which: RecordBatch): Promise<FindingFacts[]> {
+export async function loadFindingComplianceData(db: Reader, which: RecordBatch): Promise<FindingComplianceData[]> {
   const issued = findings(db).where(isIssued)
   if ('ids' in which) return readInBatches(which.ids, (ids) => issued.where('id', 'in', ids))
   const some = issued.limit(sql.lit(which.limit))
@@ -90,7 +90,7 @@ export const currentFindingStatus = ({
   lastFollowedUpOn,
   closedOn,
   closureVerified,
-}: FindingFacts): FollowUpStatus => ({
+}: FindingComplianceData): FollowUpStatus => ({
   dueOn,
   lastFollowedUpOn,
   closedOn,

@@ -1,24 +1,24 @@
-import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import {type Completion, earliestKnownDate} from '../follow-up/follow-up.ts'
-import {listSourceReplies} from '../others/others.store.ts'
-import {findLastSourceReply, isAuditorGeneralDemand} from '../others/others.ts'
+import {listRepliesToExternalAuditor} from '../others/others.store.ts'
+import {findLastReplyToExternalAuditor, isAuditorGeneralDemand} from '../others/others.ts'
 import {
-  demandReportOccurrences,
   findingRules,
   findingSubjectName,
-  followUpOccurrences,
-  responseOccurrences,
+  listAgencyResponsePeriods,
+  listAuditorGeneralReportPeriods,
+  listRequiredFollowUpPeriods,
 } from './occurrences.ts'
-import {findingResolvingForm} from './resolving-forms.ts'
+import {findFormToFixFindingBreach} from './resolving-forms.ts'
 import {
   currentFindingStatus,
-  type FindingFacts,
+  type FindingComplianceData,
   findingCompletionOnDate,
   findingStatusOnDate,
   listFollowUpAndReplyDates,
-  loadFindingFacts,
+  loadFindingComplianceData,
   loadFollowUpStepsByFinding,
 } from './rule-subject.store.ts'
 
@@ -26,7 +26,7 @@ const auditFinding: Subject = {
   name: findingSubjectName,
   label: {th: 'ข้อตรวจพบ', en: 'audit finding'},
   facts: {
-    ...occurrenceFacts,
+    ...recurringDutyDateFields,
     foundBy: {
       type: 'text',
       values: ['unit', 'other-body'],
@@ -76,11 +76,11 @@ export const findingRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts(deps, which, on = null) {
     const {db} = deps
-    const rows = await loadFindingFacts(db, which)
+    const rows = await loadFindingComplianceData(db, which)
     if (rows.length === 0) return []
     const followUps = await loadFollowUpStepsByFinding(db, pluckIds(rows))
     const demands = rows.filter(isAuditorGeneralDemand).map(({id}) => id)
-    const replies = (await listSourceReplies(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
+    const replies = (await listRepliesToExternalAuditor(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
     const {dueOn} = await loadRuleDeadlines(deps, db, findingRules)
     const {named: recordsBeginOn} = await loadRecordStartDates(deps, auditFinding.name, on)
     const today = on ?? deps.clock.today()
@@ -101,26 +101,28 @@ export const findingRuleSubject: RuleSubject = {
           issuedOn: issuedOn(row, on),
           respondedOn: row.respondedOn,
           demandReceivedOn,
-          demandRepliedOn: findLastSourceReply(sent)?.sentOn ?? null,
+          demandRepliedOn: findLastReplyToExternalAuditor(sent)?.sentOn ?? null,
           ...status,
           ...completionFacts(on === null ? row : findingCompletionOnDate(row, steps, on)),
         },
         occurrences: {
-          [findingRules.followUp]: followUpOccurrences(row, steps, {
+          [findingRules.followUp]: listRequiredFollowUpPeriods(row, steps, {
             ...period,
             deadlineAfter: (countsFrom) => dueOn('followUp', {countsFrom}),
           }),
-          [findingRules.demandReport]: demandReportOccurrences(row, steps, sent, {
+          [findingRules.demandReport]: listAuditorGeneralReportPeriods(row, steps, sent, {
             ...period,
             deadlineAfter: (countsFrom) => dueOn('demandReport', {countsFrom}),
           }),
-          [findingRules.response]: responseOccurrences(row, steps, today, (day) => dueOn('response', {issuedOn: day})),
+          [findingRules.response]: listAgencyResponsePeriods(row, steps, today, (day) =>
+            dueOn('response', {issuedOn: day}),
+          ),
         },
       }
     })
   },
   turningDays: listFollowUpAndReplyDates,
-  mend: findingResolvingForm,
+  mend: findFormToFixFindingBreach,
 }
 
 /**
@@ -136,10 +138,10 @@ const completionFacts = ({doneReportedOn, verifiedOn}: Completion) => ({
  * Returns the date from which the agency's response period runs. An amendment restarts the period if the agency had not
  * yet responded.
  */
-const issuedOn = (row: FindingFacts, on: string | null) =>
+const issuedOn = (row: FindingComplianceData, on: string | null) =>
   row.reissuedOn !== null && (on === null || row.reissuedOn <= on) ? row.reissuedOn : row.issuedOn
 
-const buildFindingPartFacts = (row: FindingFacts) => ({
+const buildFindingPartFacts = (row: FindingComplianceData) => ({
   hasCriteria: row.criteria === 1,
   hasCondition: row.conditionFound === 1,
   hasCause: row.cause === 1,
@@ -148,9 +150,9 @@ const buildFindingPartFacts = (row: FindingFacts) => ({
   ownerNamed: row.owner === 1,
 })
 
-const isFromOtherBody = ({engagementId, source}: FindingFacts) => engagementId === null && source !== 'own'
+const isFromOtherBody = ({engagementId, source}: FindingComplianceData) => engagementId === null && source !== 'own'
 
-function formatFindingName(row: FindingFacts): string {
+function formatFindingName(row: FindingComplianceData): string {
   if (row.engagementId !== null) return `ข้อตรวจพบที่ ${row.number}`
   return isFromOtherBody(row) ? 'ข้อตรวจพบของหน่วยงานอื่น' : 'ข้อตรวจพบค้างจากปีก่อน'
 }

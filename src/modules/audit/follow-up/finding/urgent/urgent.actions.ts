@@ -5,7 +5,7 @@ import {conflict, invalidField, notFound} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {findInspectableFinding, findings} from '../finding.store.ts'
-import {findingRecord} from '../finding-authorship.ts'
+import {buildFindingEventSubject} from '../finding-authorship.ts'
 import {urgentLetterTemplate} from './urgent.paper.ts'
 
 type UrgentReport = OriginalInput & {reportedOn: string; letter: string; reason?: string | null; version: number}
@@ -49,7 +49,7 @@ export async function recordUrgentReport(
   await attachSignedOriginal(
     tx,
     deps,
-    {kind: urgentLetterTemplate.name, subjectId: id, record: findingRecord(row)},
+    {kind: urgentLetterTemplate.name, subjectId: id, record: buildFindingEventSubject(row)},
     original,
   )
 }

@@ -1,11 +1,11 @@
-import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {buildMemoToGovernor} from '../../../memorandum.ts'
-import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
+import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {findingAmountBlocks, findingPartBlocks, longDay} from '../finding.paper.ts'
 import {type FindingRow, findingById} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
+import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 
 export const urgentLetterPath = (id: string): string => `${findingPath(id)}/urgent-report/print`
 
@@ -20,7 +20,7 @@ const shipped = `
  */
 const urgentMemo = (row: FindingRow, unitName: string) => ({
   title: `รายงานด่วนข้อตรวจพบที่อาจก่อให้เกิดความเสียหายต่อทางราชการ: ${row.title}`,
-  ...shippedBody({
+  ...buildBodyFromStandardWording({
     kind: 'serious-finding',
     unitId: row.unitId,
     shipped,
@@ -44,7 +44,7 @@ export const urgentLetterTemplate: DocumentTemplate = {
   async draw(deps, db, id) {
     const row = await findingById(db, id)
     if (!row?.seriousNotedOn) return null
-    const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
+    const unitName = (await loadAuditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
     const day = row.seriousReportedOn ?? deps.clock.today()
     return buildMemoToGovernor(
       deps,
@@ -56,7 +56,7 @@ export const urgentLetterTemplate: DocumentTemplate = {
   async requireAuthor(deps, db, caller, id) {
     const finding = await requireFindingAuthor(deps, db, caller, id, 'work')
     const stage = finding.seriousReportedOn === null ? 'draft' : 'frozen'
-    return {record: findingRecord(finding), href: urgentLetterPath(id), stage}
+    return {record: buildFindingEventSubject(finding), href: urgentLetterPath(id), stage}
   },
   unkept: unarchivedDocumentsQuery('serious-finding', 'finding', 'seriousReportedOn'),
 }

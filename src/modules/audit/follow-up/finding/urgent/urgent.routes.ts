@@ -1,6 +1,11 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
+import {
+  buildDraftLinksNotice,
+  listDuplicateRegistryNumberQuestions,
+  originalFields,
+  showIssuedDocument,
+} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, getPageReader, type Routes, translatorFor} from '#web'
 import {loadRecordWarningNotes} from '../../../signer-notes.ts'
@@ -8,9 +13,9 @@ import {listInspectableAuditUnitIds} from '../board/board.store.ts'
 import {listIssuedFindingEditions} from '../edition/edition.store.ts'
 import {editionNote} from '../edition/edition.text.ts'
 import {loadRequestedFinding} from '../finding.routes.ts'
-import {urgentFindings} from '../finding.store.ts'
+import {listUnreportedSeriousFindings} from '../finding.store.ts'
 import {findingsPath} from '../finding.ts'
-import {findingFormOptions, findingForms, reasonIfNumbered} from '../finding-forms.ts'
+import {findingFormOptions, findingForms, hideReasonUnlessCorrecting} from '../finding-forms.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import {recordUrgentReport} from './urgent.actions.ts'
 import {urgentFindingsPage} from './urgent.page.ts'
@@ -39,19 +44,22 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
       reportedOn: field.actDay({label: 'finding.urgent.reportedOn'}),
       letter: field.text(120, {label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp'}),
       ...originalFields,
-      reason: field.omissible(correctionReason),
+      reason: field.asRemovableField(correctionReason),
     },
-    adapt: ({seriousLetter}, ctx) => reasonIfNumbered(seriousLetter, ctx),
+    adapt: ({seriousLetter}, ctx) => hideReasonUnlessCorrecting(seriousLetter, ctx),
     values: (row) => ({reportedOn: row.seriousReportedOn ?? deps.clock.today(), letter: row.seriousLetter}),
     ...findingFormOptions,
     page: (row, t) => ({
       ...findingFormOptions.page(row, t),
       callout: row.seriousReportedOn
         ? null
-        : draftCallout(t, urgentLetterTemplate.name, row.id, urgentLetterPath(row.id)),
+        : buildDraftLinksNotice(t, urgentLetterTemplate.name, row.id, urgentLetterPath(row.id)),
     }),
     questions: ({id}, {letter, reportedOn}) =>
-      duplicateNumberQuestions(deps.db, letter, reportedOn, {kind: urgentLetterTemplate.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, reportedOn, {
+        kind: urgentLetterTemplate.name,
+        subjectId: id,
+      }),
     run: (tx, {id}, input, {version}) => recordUrgentReport(tx, deps, id, {...input, version}),
     flash: 'finding.said.told',
   })
@@ -64,7 +72,7 @@ async function loadUrgentFindingsPage(ctx: Ctx, deps: Deps) {
   if ((await listInspectableAuditUnitIds(deps.db, ability)).length === 0) throw notFound()
   const today = deps.clock.today()
   const data = {
-    rows: await urgentFindings(deps.db, ability, maxUrgentFindings),
+    rows: await listUnreportedSeriousFindings(deps.db, ability, maxUrgentFindings),
     severities: await loadSeverityLevels(deps.db, today),
     clock: await loadUrgentReportDeadline(deps, deps.db, today),
   }

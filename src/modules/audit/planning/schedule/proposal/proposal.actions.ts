@@ -2,7 +2,13 @@ import {hash} from 'node:crypto'
 import {type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, Refusal} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {endUnstaffedSlots, moveSlot, removeSlot, resolveEngagementToSchedule, scheduleAuditor} from '../slot.actions.ts'
+import {
+  moveSlot,
+  removeSlot,
+  resolveEngagementToSchedule,
+  scheduleAuditor,
+  truncateDepartingAuditorsSlots,
+} from '../slot.actions.ts'
 import {engagementSlots} from '../slot.store.ts'
 import {type SlotWarningKind, slotWarningKinds} from '../slot.ts'
 import type {ScheduleProposalItem} from './proposal.ts'
@@ -78,7 +84,7 @@ async function saveCut(
 async function saveAdditions(tx: Tx, {work, additions}: Items[number], hasCuts: boolean) {
   const id = await resolveEngagementToSchedule(tx, work.what)
   const what = `engagement.${id}`
-  await endUnstaffedSlots(tx, id, work.unitId)
+  await truncateDepartingAuditorsSlots(tx, id, work.unitId)
   for (const slot of additions) {
     // The proposal may shorten a slot that overlaps leave, and the user may have left that change unselected. The slot
     // then still uses up the auditor's days in that month, so warnings about an overbooked month are accepted.

@@ -4,7 +4,7 @@ import {can} from '#core'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
-import {formatSpan, type ScheduleData} from '../schedule.page.ts'
+import {formatDateSpan, type ScheduleData} from '../schedule.page.ts'
 import {countSpanWorkingDays, type DateSpan, enclosingSpan, intersectSpans} from '../working-time.ts'
 import {scheduleProposalPath} from './proposal.ts'
 
@@ -33,7 +33,9 @@ export function buildScheduleProposalLinks(read: ScheduleData, {ability, today, 
   const waiting = mayPropose ? toPlace.filter(({planItemId, placed}) => planItemId === null && placed === 0) : []
   const from = (waiting.length === 0 && enclosingSpan(collisions)?.fromDay) || today
   const causes = [
-    ...collisions.map(({name, title, ...days}) => t('proposal.collision', {name, title, when: formatSpan(days, lang)})),
+    ...collisions.map(({name, title, ...days}) =>
+      t('proposal.collision', {name, title, when: formatDateSpan(days, lang)}),
+    ),
     ...waiting.map(({title}) => t('proposal.waiting', {title})),
   ]
   return {

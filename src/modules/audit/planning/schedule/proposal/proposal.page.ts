@@ -1,6 +1,6 @@
 import {fullName} from '#thai'
 import type {FormModel, PageReader} from '#web'
-import {formatMonths, formatSpan, missingHolidayTableNotices, type ScheduleData} from '../schedule.page.ts'
+import {buildMissingHolidaysNotices, formatDateSpan, formatMonths, type ScheduleData} from '../schedule.page.ts'
 import {newSlotPath, type SlotPlacement} from '../slot.ts'
 import {buildScheduleTimeline} from '../timeline/timeline.page.ts'
 import {type ScheduleTimelineEntry, type ScheduleTimelineView, slotToTimelineEntry} from '../timeline/timeline.ts'
@@ -52,9 +52,9 @@ export function scheduleProposalPage(
     reasons: [...new Set(reasons.map(sentenceOf))],
   })
   const daysOf = (slot: SlotPlacement) =>
-    `${formatSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
+    `${formatDateSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
   return {
-    notices: missingHolidayTableNotices(listFiscalYearMonths(read.year), read.calendar, t),
+    notices: buildMissingHolidaysNotices(listFiscalYearMonths(read.year), read.calendar, t),
     timeline: buildScheduleTimeline(read, buildPreviewEntries(read, items), view, reader),
     heading: t('proposal.heading', {count: items.length}),
     items: items.map(({work, cuts, additions, needs, reasons}, at) => ({

@@ -2,8 +2,8 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {fiscalYearEnd} from '#thai'
 import {type Ctx, field, formGroup, formModel, getPageReader, parseQueryParams, type Routes, withQuery} from '#web'
-import {optionalThaiDate, optionalTickedValues, problemAt, requiredText, zodProblems} from '#web/fields'
-import {requireAuditors} from '../../../set-up.ts'
+import {buildFieldError, optionalThaiDate, optionalTickedValues, requiredText, zodErrorToFieldErrors} from '#web/fields'
+import {createHasAuditorsCheck} from '../../../set-up.ts'
 import {readSchedule} from '../read-schedule.ts'
 import {scheduleCrumbs} from '../schedule-forms.ts'
 import {scheduleYearPath} from '../slot.ts'
@@ -20,7 +20,7 @@ export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'proposal', above: (_, t) => scheduleCrumbs(t)})('accept', {
     path: scheduleProposalPath,
     load: (ctx) => loadProposal(ctx, deps),
-    requireOpen: requireAuditors(deps),
+    requireOpen: createHasAuditorsCheck(deps),
     fields: {
       items: field.custom({kind: 'checkboxes'}, optionalTickedValues()),
       fingerprint: field.hidden(requiredText(64)),
@@ -51,7 +51,7 @@ export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
         },
       }
     },
-    check: ({items}) => (items?.length === 0 ? [problemAt('items', 'proposal.problem.noneTicked')] : []),
+    check: ({items}) => (items?.length === 0 ? [buildFieldError('items', 'proposal.problem.noneTicked')] : []),
     run: (tx, {proposal}, input) => acceptScheduleProposal(tx, proposal.items, input),
     redirect: (_, {read}) => scheduleYearPath(read.year),
     flash: (count) => ({key: 'proposal.form.accept.said', values: {count}}),
@@ -69,9 +69,9 @@ async function loadProposal(ctx: Ctx, deps: Deps) {
   if (!can(ability, 'lead', 'Engagement', {unitId: read.unitId})) throw forbidden()
   const {from = ''} = parseQueryParams(ctx)
   const {data: day = null, error} = optionalThaiDate().safeParse(from)
-  const problems = error ? zodProblems(error).map(({message}) => ({field: 'from', message})) : []
+  const problems = error ? zodErrorToFieldErrors(error).map(({message}) => ({field: 'from', message})) : []
   const last = fiscalYearEnd(read.year)
-  if (day && day > last) problems.push(problemAt('from', 'proposal.problem.afterYear', {day: last}))
+  if (day && day > last) problems.push(buildFieldError('from', 'proposal.problem.afterYear', {day: last}))
   const situation = await loadSchedulingInput(deps, ability, read, problems.length > 0 ? null : day)
   return {read, from, problems, span: situation.span, proposal: proposeSchedule(situation)}
 }

@@ -2,7 +2,7 @@
 // percentages.
 import {daysBetween} from '#thai'
 import {countSpanDays, type DateSpan, intersectSpans} from '../working-time.ts'
-import {countSpacingLetters} from './short-name.ts'
+import {countNonCombiningCharacters} from './short-name.ts'
 
 type Extent = {x: number; width: number}
 type Bar = Extent & {what: string; name: string; kind: string}
@@ -19,7 +19,7 @@ const sharedLabelDistance = 4
 
 export const roundPercent = (percent: number): number => Math.round(percent * 100) / 100
 
-export function timelineExtent(span: DateSpan, axis: DateSpan): Extent {
+export function calculateTimelineBarPosition(span: DateSpan, axis: DateSpan): Extent {
   const shown = intersectSpans(span, axis) ?? span
   const percent = (days: number) => roundPercent((days * 100) / countSpanDays(axis))
   return {x: percent(daysBetween(axis.fromDay, shown.fromDay)), width: percent(countSpanDays(shown))}
@@ -44,7 +44,7 @@ function groupNearbyBars<B extends Bar>(bars: readonly B[]) {
 function listLabelPositions(group: [Bar, ...Bar[]]) {
   const from = group[0].x
   const to = endOf(group)
-  const room = countSpacingLetters(group[0].name) * letterWidth + 2 * gap
+  const room = countNonCombiningCharacters(group[0].name) * letterWidth + 2 * gap
   const host = group.find(({width, kind}) => width >= room && kind !== 'vacated')
   if (host) return [{from, to, x: host.x + gap, anchor: 'start', on: host.kind}]
   // Uses the label style of proposed (hatched) bars, whose outline is legible on any background.

@@ -4,11 +4,11 @@ import {sumCounts} from '#lib'
 import {addDays} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {auditorPath} from '../../auditor/auditor.ts'
-import {leavePath} from '../leave.ts'
-import {type AuditorScheduleRow, formatSpan, type ScheduleData} from '../schedule.page.ts'
+import {auditorAbsencePath} from '../leave.ts'
+import {type AuditorScheduleRow, formatDateSpan, type ScheduleData} from '../schedule.page.ts'
 import {scheduleYearPath} from '../slot.ts'
 import {type DateSpan, intersectSpans, personDaysByMonth} from '../working-time.ts'
-import {arrangeBarsInLanes, roundPercent, timelineExtent} from './lanes.ts'
+import {arrangeBarsInLanes, calculateTimelineBarPosition, roundPercent} from './lanes.ts'
 import {shortenAuditTitles} from './short-name.ts'
 import type {ScheduleTimelineEntry, ScheduleTimelineView} from './timeline.ts'
 
@@ -39,12 +39,12 @@ function createBarBuilder({read, auditors, entries, axis, view, reader: {ability
     const kind: string = entry.kind === 'placed' ? timing : entry.kind
     const days = t('engagement.fact.days', {count: entry.personDays})
     return {
-      ...timelineExtent(entry, axis),
+      ...calculateTimelineBarPosition(entry, axis),
       what,
       kind,
       title,
       name: names.get(title) ?? title,
-      detail: [formatSpan(entry, lang), days, note, t(`timeline.kind.${kind}`)].join(' · '),
+      detail: [formatDateSpan(entry, lang), days, note, t(`timeline.kind.${kind}`)].join(' · '),
       href,
       drag:
         leads && drag
@@ -63,19 +63,23 @@ function leaveBars({read, axis, view, reader: {ability, lang, t}}: TimelineConte
   return read.leaves
     .filter((leave) => leave.officialId === officialId && intersectSpans(leave, axis))
     .map((leave) => ({
-      ...timelineExtent(leave, axis),
+      ...calculateTimelineBarPosition(leave, axis),
       what: leave.kind,
       kind: 'away',
       title: t(`schedule.leave.kind.${leave.kind}`),
       name: t(`schedule.leave.kind.${leave.kind}`),
-      detail: formatSpan(leave, lang),
-      href: mayChange && !leave.isFixed ? `${leavePath(leave.id)}/edit` : `${scheduleYearPath(view.year)}#leaves`,
+      detail: formatDateSpan(leave, lang),
+      href:
+        mayChange && !leave.isFixed ? `${auditorAbsencePath(leave.id)}/edit` : `${scheduleYearPath(view.year)}#leaves`,
       drag: null,
     }))
 }
 
 /** Calculates an auditor's scheduled, proposed and available days in each month. */
-export function monthlyAuditorWorkload({read, entries}: TimelineContext, {id, former, months}: AuditorScheduleRow) {
+export function calculateMonthlyAuditorWorkload(
+  {read, entries}: TimelineContext,
+  {id, former, months}: AuditorScheduleRow,
+) {
   const shares = entries
     .filter(({officialId}) => officialId === id)
     .map((entry) => ({kind: entry.kind, byMonth: personDaysByMonth(entry, read.calendar)}))
@@ -87,14 +91,16 @@ export function monthlyAuditorWorkload({read, entries}: TimelineContext, {id, fo
   })
 }
 
-export function timelineAuditorRows(drawing: TimelineContext) {
+export function buildTimelineAuditorRows(drawing: TimelineContext) {
   const {auditors, entries, axis, view} = drawing
   const barOf = createBarBuilder(drawing)
   return auditors.map((auditor) => {
     const {id, name, former} = auditor
     const bars = entries.filter(({officialId}) => officialId === id).map((entry) => barOf(entry, entry.agencyName))
     const {groups, height} = arrangeBarsInLanes([...bars, ...leaveBars(drawing, id)], heights.lane)
-    const loads = monthlyAuditorWorkload(drawing, auditor).filter(({placed, proposed}) => placed + proposed > 0)
+    const loads = calculateMonthlyAuditorWorkload(drawing, auditor).filter(
+      ({placed, proposed}) => placed + proposed > 0,
+    )
     return {
       name,
       // The name is split at spaces, because a browser would otherwise wrap a Thai surname in the middle.
@@ -108,7 +114,7 @@ export function timelineAuditorRows(drawing: TimelineContext) {
       groups,
       height: Math.max(height, heights.least) + heights.load,
       loads: (view.month ? [] : loads).map(({month, placed, proposed, available}) => ({
-        ...timelineExtent(month, axis),
+        ...calculateTimelineBarPosition(month, axis),
         days: placed + proposed,
         filled: roundPercent(50 * Math.min(1, (placed + proposed) / available)),
         isOver: placed + proposed > available,
@@ -134,7 +140,7 @@ function mergeTeamSlots(entries: readonly ScheduleTimelineEntry[]) {
 }
 
 /** Builds one timeline row per agency, ordered by the date of its first audit visit. */
-export function timelineAgencyRows(drawing: TimelineContext) {
+export function buildTimelineAgencyRows(drawing: TimelineContext) {
   const barOf = createBarBuilder(drawing)
   const namesOf = (team: string[]) =>
     drawing.auditors.flatMap(({id, name}) => (team.includes(id) ? name : [])).join(', ')

@@ -6,12 +6,12 @@ const genericPrefix = /^(?:(?:งาน)?ตรวจสอบ|การ(?!เ�
 const trailingConnectives = /(?:(?:และ|ของ|เพื่อ|ผ่าน|\s)(?:การ)?)+$/
 
 /** Counts the characters that take up width, which excludes Thai vowels and tone marks above or below a letter. */
-export const countSpacingLetters = (text: string): number => text.replace(/\p{Mn}/gu, '').length
+export const countNonCombiningCharacters = (text: string): number => text.replace(/\p{Mn}/gu, '').length
 
 function truncateAtWord(text: string, maxLetters: number): string {
   let beginning = ''
   for (const word of splitWords(text)) {
-    if (countSpacingLetters(beginning + word) > maxLetters) break
+    if (countNonCombiningCharacters(beginning + word) > maxLetters) break
     beginning += word
   }
   return beginning.replace(trailingConnectives, '') || [...(splitWords(text)[0] ?? '')].slice(0, 12).join('')
@@ -20,7 +20,7 @@ function truncateAtWord(text: string, maxLetters: number): string {
 const stripGenericPrefix = (title: string) => title.replace(genericPrefix, '') || title
 
 const truncateWithEllipsis = (text: string, maxLetters: number) =>
-  countSpacingLetters(text) <= maxLetters ? text : `${truncateAtWord(text, maxLetters)}…`
+  countNonCombiningCharacters(text) <= maxLetters ? text : `${truncateAtWord(text, maxLetters)}…`
 
 /**
  * Maps each title to a short label. Titles with the same beginning are distinguished by the first words in which they

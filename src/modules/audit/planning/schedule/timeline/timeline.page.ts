@@ -15,8 +15,13 @@ import {
   intersectSpans,
   listFiscalYearMonths,
 } from '../working-time.ts'
-import {roundPercent, timelineExtent} from './lanes.ts'
-import {monthlyAuditorWorkload, type TimelineContext, timelineAgencyRows, timelineAuditorRows} from './rows.ts'
+import {calculateTimelineBarPosition, roundPercent} from './lanes.ts'
+import {
+  buildTimelineAgencyRows,
+  buildTimelineAuditorRows,
+  calculateMonthlyAuditorWorkload,
+  type TimelineContext,
+} from './rows.ts'
 import {type ScheduleTimelineEntry, type ScheduleTimelineView, timelineViewPath} from './timeline.ts'
 
 /** The total row height in pixels that fits on one A4 page, for each print size in `timeline.css`. */
@@ -37,9 +42,9 @@ export function buildScheduleTimeline(
   const entries = all.filter((entry) => intersectSpans(entry, axis))
   const auditors = buildAuditorScheduleRows(read, view.month ? [view.month] : listFiscalYearMonths(read.year))
   const drawing = {read, auditors, entries, axis, view, reader}
-  const rows = view.byAgency ? timelineAgencyRows(drawing) : timelineAuditorRows(drawing)
+  const rows = view.byAgency ? buildTimelineAgencyRows(drawing) : buildTimelineAuditorRows(drawing)
   const height = sumCounts(rows.map((row) => row.height + 1))
-  const now = timelineExtent({fromDay: today, toDay: today}, axis)
+  const now = calculateTimelineBarPosition({fromDay: today, toDay: today}, axis)
   const changes = ['proposed', 'vacated'].filter((kind) => entries.some((entry) => entry.kind === kind))
   return {
     ...buildViewLinks(drawing),
@@ -48,7 +53,7 @@ export function buildScheduleTimeline(
     days: countSpanDays(axis),
     columns: view.month ? dayColumns(drawing) : monthColumns(drawing),
     holidays: listWeekdayHolidays(axis, read.calendar).map(({day, name}) => ({
-      ...timelineExtent({fromDay: day, toDay: day}, axis),
+      ...calculateTimelineBarPosition({fromDay: day, toDay: day}, axis),
       label: `${formatDay(day, lang, 'short')} ${name}`,
     })),
     closedDays: listWeekdayHolidays(year, read.calendar)
@@ -123,7 +128,7 @@ function buildViewLinks({view, reader: {t, lang, today}}: TimelineContext) {
 
 const monthColumns = ({read, axis, view, reader: {t}}: TimelineContext) =>
   listFiscalYearMonths(read.year).map((month) => ({
-    ...timelineExtent(month, axis),
+    ...calculateTimelineBarPosition(month, axis),
     label: t(`audit.month.${month.month}`),
     note: t('timeline.days', {days: countSpanWorkingDays(month, read.calendar)}),
     href: timelineViewPath({...view, month}),
@@ -132,7 +137,7 @@ const monthColumns = ({read, axis, view, reader: {t}}: TimelineContext) =>
 
 const dayColumns = ({read, axis, reader: {t}}: TimelineContext) =>
   Array.from({length: countSpanDays(axis)}, (_, at) => addDays(axis.fromDay, at)).map((day) => ({
-    ...timelineExtent({fromDay: day, toDay: day}, axis),
+    ...calculateTimelineBarPosition({fromDay: day, toDay: day}, axis),
     label: String(getDayOfMonth(day)),
     note: t(`timeline.weekday.${weekdayOf(day)}`),
     href: null,
@@ -141,7 +146,7 @@ const dayColumns = ({read, axis, reader: {t}}: TimelineContext) =>
 
 function buildUnitWorkload(drawing: TimelineContext) {
   const {read, auditors, axis, reader} = drawing
-  const loads = auditors.flatMap((auditor) => monthlyAuditorWorkload(drawing, auditor))
+  const loads = auditors.flatMap((auditor) => calculateMonthlyAuditorWorkload(drawing, auditor))
   return listFiscalYearMonths(read.year).map((month) => {
     const total = (of: 'placed' | 'proposed' | 'available') =>
       sumCounts(loads.map((each) => (each.month.key === month.key ? each[of] : 0)))
@@ -149,7 +154,7 @@ function buildUnitWorkload(drawing: TimelineContext) {
     const available = Math.max(1, total('available'))
     const heightOf = (part: number) => Math.ceil((fullColumnHeight * part) / Math.max(available, days))
     return {
-      ...timelineExtent(month, axis),
+      ...calculateTimelineBarPosition(month, axis),
       month: reader.t(`audit.month.${month.month}`),
       label: days > 0 ? `${Math.round((100 * days) / available)}%` : reader.t('timeline.free'),
       isOver: days > available,

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {buildAuditUnitConduct, loadConductRows} from '#modules/audit'
+import {buildAuditUnitWorkSummary, loadAuditUnitWorkRecords} from '#modules/audit'
 import {findingCollectors} from '#modules/quality/readiness/finding-collectors.ts'
 import {
   buildTextUpload,
@@ -7,7 +7,12 @@ import {
   fetchPageText,
   setUpFindingResponses,
 } from '../../../../../support/answers.ts'
-import {extractFormErrors, postAccepted, readPageJson, takeNoteInput} from '../../../../../support/audit/audit-plans.ts'
+import {
+  acknowledgeDecisionInput,
+  extractFormErrors,
+  postAccepted,
+  readPageJson,
+} from '../../../../../support/audit/audit-plans.ts'
 import {findingResponseInput} from '../../../../../support/audit/follow-up.ts'
 import {readWordXml} from '../../../../../support/formats/word.ts'
 import {sampleFileBytes} from '../../../../../support/services/files.ts'
@@ -97,7 +102,7 @@ test('a response that arrives after the report was submitted is shown beside the
   await office.replies(id)
   t.regex(await fetchPageText(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว/)
   t.deepEqual((await readPageJson(governor, paper)).document, document)
-  await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   t.regex(await fetchPageText(governor, `${report}/print`), /มีคำชี้แจงที่ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย/)
   t.deepEqual((await readPageJson(governor, `${report}/print`)).document, document)
 })
@@ -110,8 +115,8 @@ test('the quality assessment counts an auditee’s objection as reported only if
   await office.replies(id)
   await office.sendsUp()
   const seen = async () => {
-    const conduct = buildAuditUnitConduct(
-      await loadConductRows(db, office.unit, '2026-10-01', '2027-01-15'),
+    const conduct = buildAuditUnitWorkSummary(
+      await loadAuditUnitWorkRecords(db, office.unit, '2026-10-01', '2027-01-15'),
       '2026-10-01',
       '2027-01-15',
     )

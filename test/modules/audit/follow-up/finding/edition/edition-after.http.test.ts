@@ -1,13 +1,13 @@
 import test from 'ava'
 import {disagreeingResponse, fetchPageText, setUpFindingResponses} from '../../../../../support/answers.ts'
 import {
+  acknowledgeDecisionInput,
   approveInput,
-  giveOrdersInput,
+  instructionDecisionInput,
   postAccepted,
   readPageJson,
-  takeNoteInput,
 } from '../../../../../support/audit/audit-plans.ts'
-import {paperSignatureActions} from '../../../../../support/services/pen.ts'
+import {createPaperSignatureActions} from '../../../../../support/services/pen.ts'
 
 test('a finding withdrawn after the governor’s order is marked beside that order, and the withdrawal letter can be numbered', async (t) => {
   const office = await setUpFindingResponses(t)
@@ -16,7 +16,7 @@ test('a finding withdrawn after the governor’s order is marked beside that ord
   await office.answers(id)
   await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
   const paper = await office.sendsUp()
-  await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
+  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   const edition = await office.withdraws(id)
   const notice = `/audits/${engagementId}`
   t.notRegex(await fetchPageText(contact, notice), /ถอนภายหลัง/)
@@ -69,9 +69,13 @@ test('a paper signature that withdraws a reported finding must be verified by a 
   const {chief, governor, staff, rowOf} = office
   const id = await office.issued()
   await office.answers(id)
-  await postAccepted(t, governor, `${await office.sendsUp()}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${await office.sendsUp()}/signature`, acknowledgeDecisionInput)
   const asked = await postAccepted(t, chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
   const second = await staff('hr-head', 'ผู้ตรวจเทียบ')
-  await paperSignatureActions(t, chief.client, asked, governor.accountId).record('approve', '15/1/2570', second.client)
+  await createPaperSignatureActions(t, chief.client, asked, governor.accountId).record(
+    'approve',
+    '15/1/2570',
+    second.client,
+  )
   t.like(await rowOf(id), {state: 'withdrawn'})
 })

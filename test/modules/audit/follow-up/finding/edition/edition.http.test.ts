@@ -1,15 +1,15 @@
 import test from 'ava'
-import {loadConductRows} from '#modules/audit'
+import {loadAuditUnitWorkRecords} from '#modules/audit'
 import {calculateAnnualAuditFigures} from '#modules/audit/follow-up/annual-report/annual-report-figures.store.ts'
 import {findingRuleSubject} from '#modules/audit/follow-up/finding/rule-subject/rule-subject.ts'
 import {disagreeingResponse, fetchPageText, setUpFindingResponses} from '../../../../../support/answers.ts'
 import {
+  acknowledgeDecisionInput,
   approveInput,
   extractFormErrors,
   postAccepted,
   readPageJson,
-  returnInput,
-  takeNoteInput,
+  returnForRevisionInput,
 } from '../../../../../support/audit/audit-plans.ts'
 import {findingInput} from '../../../../../support/audit/findings.ts'
 import {findingResponseInput} from '../../../../../support/audit/follow-up.ts'
@@ -111,7 +111,7 @@ test('a withdrawn finding keeps its number and is left out of all totals, and th
   }
   t.deepEqual(await findingRuleSubject.facts(deps, {ids: [id]}, null), [])
   t.like(await calculateAnnualAuditFigures(deps, deps.db, unit, 2570, '2027-01-15'), {issued: 1, toReturn: 1_250_050})
-  t.is((await loadConductRows(deps.db, unit, '2026-10-01', '2027-01-15')).findings.length, 1)
+  t.is((await loadAuditUnitWorkRecords(deps.db, unit, '2026-10-01', '2027-01-15')).findings.length, 1)
   const report = await fetchPageText(governor, await office.sendsUp())
   t.regex(report, /ข้อตรวจพบ 1 ข้อ.*ข้อตรวจพบที่ 2 เรื่องที่คงไว้.*ถอนภายหลังส่งร่างรายงาน ข้อตรวจพบที่ 1 เรื่องที่ผิด.*ได้รับยกเว้นแล้ว/)
   t.notRegex(report, /25,001/)
@@ -199,14 +199,14 @@ test('changing a finding requires recalling a submitted report, or the governor�
     extractFormErrors((await auditor.client.post(`/audit/findings/${id}/editions/withdrawal`, early)).text),
     /เรียกรายงานคืน/,
   )
-  await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
+  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   const issued = await readPageJson(governor, `${report}/print`)
   const up = (edition: string) => postAccepted(t, chief, `${edition}/proposal`, {route: 'governor', note: ''})
 
   const refused = await office.withdraws(id)
   t.is((await chief.client.post(`${refused}/issue`, {version: '1'})).status, 409)
   t.is((await auditor.client.post(`${refused}/proposal`, {route: 'governor', note: ''})).status, 403)
-  await postAccepted(t, governor, `${await up(refused)}/signature`, returnInput)
+  await postAccepted(t, governor, `${await up(refused)}/signature`, returnForRevisionInput)
   await postAccepted(t, governor, `${await up(refused)}/signature`, {
     ...approveInput,
     outcome: 'reject',

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {postAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
-import {auditedAgency} from '../../../../../support/audit/follow-up.ts'
+import {setUpAuditedAgency} from '../../../../../support/audit/follow-up.ts'
 
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
 
 async function answeredFinding(t: ExecutionContext) {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   const id = await office.issued()
   await office.answered(id)
   return {

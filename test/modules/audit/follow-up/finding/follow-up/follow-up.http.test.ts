@@ -4,14 +4,14 @@ import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {extractFormErrors, postAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../../support/audit/findings.ts'
-import {auditedAgency, findingResponseInput} from '../../../../../support/audit/follow-up.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../../../../support/audit/follow-up.ts'
 import {countQueries} from '../../../../../support/queries.ts'
 
 const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจใบสำคัญครบ', returned: ''}
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
 
 test('a finding can be closed only after a response, a progress report, evidence and verification', async (t) => {
-  const {auditor, chief, contact, head, issued, answered, rowOf} = await auditedAgency(t)
+  const {auditor, chief, contact, head, issued, answered, rowOf} = await setUpAuditedAgency(t)
   const finding = await issued()
   const agency = `/audits/findings/${finding}`
   const audit = `/audit/findings/${finding}`
@@ -59,7 +59,7 @@ test('a finding can be closed only after a response, a progress report, evidence
 })
 
 test('the verification form requires evidence only if the auditee has not uploaded any', async (t) => {
-  const {auditor, contact, issued, answered} = await auditedAgency(t)
+  const {auditor, contact, issued, answered} = await setUpAuditedAgency(t)
   const finding = await issued()
   await answered(finding)
   const field = async () => {
@@ -74,7 +74,7 @@ test('the verification form requires evidence only if the auditee has not upload
 })
 
 test('a finding without a response can be verified once the response period has ended', async (t) => {
-  const {auditor, chief, issued, rowOf, bring} = await auditedAgency(t)
+  const {auditor, chief, issued, rowOf, bring} = await setUpAuditedAgency(t)
   const finding = await issued()
   const audit = `/audit/findings/${finding}`
   const version = async () => String((await rowOf(finding)).version)
@@ -97,7 +97,7 @@ test('a finding without a response can be verified once the response period has 
 })
 
 test('the auditee requests an extension with a reason, and only the chief audit executive can decide on it', async (t) => {
-  const {auditor, chief, contact, issued, answered, rowOf} = await auditedAgency(t)
+  const {auditor, chief, contact, issued, answered, rowOf} = await setUpAuditedAgency(t)
   const finding = await issued()
   await answered(finding)
   const ask = (newDueOn: string) =>
@@ -117,7 +117,7 @@ test('the auditee requests an extension with a reason, and only the chief audit 
 })
 
 test('a finding cannot be reopened once its engagement is closed', async (t) => {
-  const {chief, issued, answered, rowOf, bring, auditor} = await auditedAgency(t)
+  const {chief, issued, answered, rowOf, bring, auditor} = await setUpAuditedAgency(t)
   const finding = await issued()
   await answered(finding)
   const audit = `/audit/findings/${finding}`
@@ -129,7 +129,7 @@ test('a finding cannot be reopened once its engagement is closed', async (t) => 
 })
 
 test('an external body’s finding is registered, answered by the auditee, and followed up in the same list as internal findings', async (t) => {
-  const {auditor, contact, head, stranger, governor, agency, rowOf} = await auditedAgency(t)
+  const {auditor, contact, head, stranger, governor, agency, rowOf} = await setUpAuditedAgency(t)
   const path = await postAccepted(t, auditor, '/audit/findings/others', {
     source: 'state-audit-office',
     sourceLetter: 'ตผ 0053/12',
@@ -165,7 +165,7 @@ test('an external body’s finding is registered, answered by the auditee, and f
 })
 
 test('an external body’s finding is corrected with a reason, and a concurrent correction gets a conflict', async (t) => {
-  const {auditor, chief, contact, head, governor, agency, id, rowOf, issued, deps} = await auditedAgency(t)
+  const {auditor, chief, contact, head, governor, agency, id, rowOf, issued, deps} = await setUpAuditedAgency(t)
   const typed = {
     source: 'ministry',
     sourceLetter: 'มท 0302/1',
@@ -222,7 +222,7 @@ test('an external body’s finding is corrected with a reason, and a concurrent 
 })
 
 test('the findings list pages through all rows in every sort order, with as many queries for 200 findings as for one', async (t) => {
-  const {auditor, contact, head, issued, rowOf, deps} = await auditedAgency(t)
+  const {auditor, contact, head, issued, rowOf, deps} = await setUpAuditedAgency(t)
   const row = await rowOf(await issued())
   const queries = countQueries(deps)
   await readPageJson(auditor, '/audit/findings')
@@ -283,7 +283,7 @@ test('the findings list pages through all rows in every sort order, with as many
 })
 
 test('no sequence of actions closes an unverified finding, verifies one that may still get a response, or bypasses the cooling-off period', async (t) => {
-  const office = await auditedAgency(t)
+  const office = await setUpAuditedAgency(t)
   const {auditor, chief, contact, head, agency, deps, rowOf, add, engagement, issued} = office
   await issued()
   const barred = chief.caller.actor.officialId ?? ''
@@ -375,7 +375,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
 })
 
 test('the findings are exported by a job', async (t) => {
-  const {deps, auditor, issued} = await auditedAgency(t)
+  const {deps, auditor, issued} = await setUpAuditedAgency(t)
   await issued()
   const job = await postAccepted(t, auditor, '/audit/findings/export', {form: 'xlsx', list: ''})
   await runJobs(deps)

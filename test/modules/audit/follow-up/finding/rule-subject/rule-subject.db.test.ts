@@ -4,7 +4,11 @@ import {newId} from '#lib'
 import {findingRuleSubject} from '#modules/audit/follow-up/finding/rule-subject/rule-subject.ts'
 import type {FollowUpKind} from '#modules/audit/follow-up/finding/tables.ts'
 import {testDeps} from '../../../../../support/app.ts'
-import {type AuditUnitIds, insertTestFinding, recordedColumns} from '../../../../../support/compliance/rule-subjects.ts'
+import {
+  type AuditUnitIds,
+  insertTestFinding,
+  testRecordedByColumns,
+} from '../../../../../support/compliance/rule-subjects.ts'
 import {insertExampleUnits} from '../../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../../support/queries.ts'
 
@@ -28,7 +32,7 @@ async function happened(
   const none = {percent: null, returned: null, accountId: null, officialId: null}
   await deps.db
     .insertInto('followUp')
-    .values({id: newId(), findingId, kind, onDay, words: 'ติดตาม', newDueOn, ...none, ...recordedColumns})
+    .values({id: newId(), findingId, kind, onDay, words: 'ติดตาม', newDueOn, ...none, ...testRecordedByColumns})
     .execute()
 }
 
