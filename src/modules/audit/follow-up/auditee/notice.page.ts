@@ -47,6 +47,7 @@ function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}:
   const state = agencyFindingState(row, waiting)
   const open = hasDeadline(state)
   const percent = agencyProgressPercent(row)
+  const isResponseDue = row.responseDueOn !== null && (row.state === 'issued' || waiting !== null)
   const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
   return {
     id: row.id,
@@ -60,7 +61,7 @@ function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}:
       ...(open && row.repliedOn !== null ? [t('answer.replied', {day: row.repliedOn})] : []),
     ],
     dueOn: state === 'withdrawn' ? null : row.nextDueOn,
-    dueLabel: t(row.state === 'issued' || waiting ? 'auditee.notice.responseDueOn' : 'auditee.finding.dueOn'),
+    dueLabel: t(isResponseDue ? 'auditee.notice.responseDueOn' : 'auditee.finding.dueOn'),
     left: left === null ? null : t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)}),
     late: left !== null && left < 0,
     percent: percent === null ? null : t('followUp.percentDone', {percent}),

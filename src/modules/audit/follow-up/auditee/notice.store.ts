@@ -106,6 +106,7 @@ const findings = (db: Reader, rows: SqlCondition) =>
         .as('repliedOn'),
     )
     .select(nextDueOn.as('nextDueOn'))
+    .select(({fn}) => fn.coalesce('finding.answerDueOn', 'engagement.responseDueOn').as('responseDueOn'))
     .select(agencyColumns)
     .where(rows)
 

@@ -3,6 +3,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
 import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
+import {externalFindingInput} from '../../../../support/external-findings.ts'
 
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 
@@ -227,7 +228,13 @@ test('on a rejected form, the language link points to the form’s page and not 
 test('the agency’s list says whether a finding’s date is for the response or for the corrective action', async (t) => {
   const {contact, issued, answered} = await setUpAuditedAgency(t)
   const finding = await issued()
-  t.regex((await contact.client.get('/audits')).text, /ชี้แจงภายในวันที่<\/span><span class="nowrap">10 ก\.พ\. 2570/)
+  t.regex((await contact.client.get('/audits')).text, /ชี้แจงภายในวันที่ <span class="nowrap">10 ก\.พ\. 2570/)
   await answered(finding)
+  t.is((await readPageJson(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
+})
+
+test('an external finding without a response deadline shows its date as that of the corrective action', async (t) => {
+  const {auditor, contact, agency} = await setUpAuditedAgency(t)
+  await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
   t.is((await readPageJson(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
 })
