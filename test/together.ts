@@ -30,7 +30,7 @@ registerHooks({
   load(url, context, next) {
     if (!url.startsWith(own)) return next(url, context)
     const file = JSON.stringify(relative('test', fileURLToPath(url.slice(own.length))).replaceAll('\\', '/'))
-    const source = `import {testOf} from ${collected}; export default testOf(${file})`
+    const source = `import {createTestFunctionForFile} from ${collected}; export default createTestFunctionForFile(${file})`
     return {format: 'module', source, shortCircuit: true}
   },
 })

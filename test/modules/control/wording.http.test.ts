@@ -57,7 +57,7 @@ test('a form recorded as a scan links to the scan and has no signature block', a
   await assertCoverSheet(`${first.own}/print`)
   t.is((await client.get(`${first.own}/print?as=word`)).status, 200)
   await send(secretary, `${first.own}/return`, {returnedWords: 'ไม่ครบ'})
-  t.regex(await printedText(client, `${first.own}/print`), /ส่งคืนให้แก้ไข: ไม่ครบ.*ปค\.4 ยังไม่ได้กรอก/s)
+  t.regex(await printedText(client, `${first.own}/print`), /ส่งคืนให้แก้ไข: ไม่ครบ.*ยังไม่ได้กรอก ปค\.4/s)
   await first.write()
   await first.submit()
   t.regex((await client.get(`${first.own}/print`)).text, /<table.*class="sign-line"/s)

@@ -35,7 +35,7 @@ test('central staff are appointed by their department, and government employees 
   t.is(getGovernorAuthority(employee)?.appointment, 'agency')
 })
 
-test('`governorPower` returns null if the position’s data is not enough to determine the governor’s authority over it', (t) => {
+test('`getGovernorAuthority` returns null if the position’s data is not enough to determine the governor’s authority over it', (t) => {
   t.is(getGovernorAuthority({...civil, administration: null, positionType: 'วิชาการ', level: 'ชำนาญการ'}), null)
   t.is(getGovernorAuthority({...civil, positionType: 'วิชาการ', level: null}), null)
   t.is(getGovernorAuthority({...civil, positionType: 'ทั่วไป', level: 'ทักษะพิเศษ'}), null)

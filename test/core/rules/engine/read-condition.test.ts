@@ -58,7 +58,7 @@ test(
   `${at}.all[0].not: "not" is not allowed, because it would treat missing information as true. Use the opposite comparison.`,
 )
 test(
-  'path',
+  'a condition that uses `path` is rejected',
   refused,
   () => requiring({fact: 'urgent', path: '$.x', operator: 'equal', value: true}),
   `${at}.all[0].path: "path" is not allowed. Declare the value you need as a separate fact in the slice that provides it.`,

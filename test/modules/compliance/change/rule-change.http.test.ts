@@ -227,7 +227,7 @@ test('another province can import exported rule files, and errors name their loc
   const refusals = [
     [[rule], /สองไฟล์ของเกณฑ์เดียวกัน คือ/],
     [[rule, '{'], /1.json ไม่ใช่ไฟล์เกณฑ์/],
-    [[rule, cases + ' '.repeat(100_000)], /ใหญ่เกิน/],
+    [[rule, cases + ' '.repeat(100_000)], /มีขนาดเกิน/],
     [[rule.replace('"fact": "absentSince"', '"fact": "absentSinse"'), cases], /applies.all\[1\].fact[^<]*absentSince/],
     [[rule.replace('2027-01-13', '2027-01-14'), cases], /versions\[1\].from/],
     [[rule, cases.replace('"expect": "breached"', '"expect": "met"')], /cases\[\d+\][^<]*ควรได้ผล/],

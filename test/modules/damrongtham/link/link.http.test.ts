@@ -195,7 +195,7 @@ test('all errors in a referral or a report are shown at once, and a conflicting 
   t.true(second.status === 409 && second.text.includes('คำตอบที่สอง'))
 })
 
-test('`recordLinkAct` rejects an answer from a user with read-only access to the referral', async (t) => {
+test('`recordReferralEntry` rejects an answer from a user with read-only access to the referral', async (t) => {
   const {deps, province, sorted} = await setUpReferralOffice(t)
   const {id} = await (await sorted()).sent()
   const {caller} = await person(deps, {roles: ['governor'], unitId: province})

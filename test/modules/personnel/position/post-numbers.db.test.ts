@@ -141,7 +141,7 @@ test('a position number written as 9,001 is read as 9001 in workbooks, forms and
     t.is((await hr.getJson(`/personnel/${list}?q=9,001`)).json().items.length, 1, list)
 })
 
-quick(test)('`plainNumber` removes commas only if they are valid thousands separators', (t) => {
+quick(test)('`normaliseIdentifierNumber` removes commas only if they are valid thousands separators', (t) => {
   for (let number = 7; number < 1e9; number = number * 3 + 1)
     t.is(normaliseIdentifierNumber(`${formatWithCommas(number)}.00`), String(number))
   for (const other of ['12,13', '9,0011', '1234,567', '0,001', 'ก 9,001']) t.is(normaliseIdentifierNumber(other), other)

@@ -30,7 +30,7 @@ const november = {fromDay: '1/11/2570', toDay: '19/11/2570', personDays: '15'}
 test('viewing a proposed schedule stores nothing, and accepting it saves the ticked items exactly as shown', async (t) => {
   const {deps, chief, auditor, governor} = await setUpUnscheduledAuditPlan(t, {items: 3, auditors: 2})
   const page = await readPageJson(chief, scheduleProposal2571Path)
-  t.regex(page.items[0].about, /ความเสี่ยงสูง · แผนกำหนด พ\.ย\. ธ\.ค\./)
+  t.regex(page.items[0].about, /ความเสี่ยงสูง · กำหนดตามแผน พ\.ย\. ธ\.ค\./)
   const form = acceptScheduleInput(page)
   for (const {client} of [auditor, governor]) {
     t.is((await client.get(scheduleProposal2571Path)).status, 403)
