@@ -126,7 +126,7 @@ test('every increase matches a reference calculation to the satang, and never ex
   )
 })
 
-test('proposed increase percentages fit the budget minus the reserve, and each is as high as the budget and the legal limit allow', (t) => {
+test('proposed increase percentages fit the budget minus the reserve and, unless one reaches the legal limit, each is as high as the budget and the next higher rating allow', (t) => {
   fc.assert(
     fc.property(fc.array(anyLine, {minLength: 1, maxLength: 30}), fc.nat(50), (lines, reservePercent) => {
       const rates = proposeRates({lines, reservePercent, grades, law})

@@ -80,8 +80,8 @@ function scanTag(xml: string, start: number, sink: XmlSink): number {
 }
 
 /**
- * Handles markup that begins with `<!`. A comment is skipped, a CDATA section is read as text, and a DOCTYPE
- * declaration is rejected.
+ * Handles markup that begins with `<!`. A comment is skipped and a CDATA section is read as text. A DOCTYPE declaration
+ * is rejected, because a valid workbook has none.
  */
 function scanDeclaration(xml: string, start: number, sink: XmlSink): number {
   if (xml.startsWith(comment, start)) return indexAfter(xml, '-->', start)

@@ -119,7 +119,7 @@ export async function deleteAppraisalShares(db: Writer, ids: string[]): Promise<
 
 /**
  * The divisor that converts an indicator's score in a performance agreement to an appraisal level in hundredths. The
- * conversion applies only to indicators that are scored from 1 to 5.
+ * conversion applies only to agreements scored from 1 to 5, because only that scale matches the appraisal levels.
  */
 const scoreToLevelDivisor = 1000
 

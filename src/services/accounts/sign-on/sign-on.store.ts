@@ -10,7 +10,10 @@ export type SignOnLink = {
   id: string
   accountId: string
   issuerHash: string
-  /** A keyed hash of the provider's subject id, which for ThaiD is the national ID. Null once the link has ended. */
+  /**
+   * A hash of the provider's subject ID. It is keyed, because ThaiD's subject ID is the national ID. Null once the link
+   * has ended.
+   */
   subjectHash: string | null
   foundBy: IdentityMatchMethod
   /** 1 when the account's password was entered to make the link. */

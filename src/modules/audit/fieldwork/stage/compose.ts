@@ -37,8 +37,8 @@ export async function composeActions(
 }
 
 /**
- * Reads the engagement's current row version. In a form that runs several actions, each action increments the version,
- * so the next one needs the new value. The version that the user submitted is checked once, before the first action.
+ * Reads the engagement's current row version. In a form that runs several actions, an earlier action may have
+ * incremented it. The version that the user submitted is checked once, before the first action.
  */
 export const currentEngagementVersion = async (tx: Tx, id: string): Promise<number> =>
   (await engagements.locked(tx, id, null)).version
