@@ -24,9 +24,7 @@ const withBreached = (changes: Json): string[] => {
   const sentences = validRule().sentences as Json
   return withRule({sentences: {...sentences, breached: {...(sentences.breached as Json), ...changes}}})
 }
-const refused = test.macro({
-  exec: (t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected),
-})
+const refused = test.macro((t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected))
 
 test('a valid rule loads without errors', (t) => t.deepEqual(listCatalogueErrors(buildTestRuleFiles(validRule())), []))
 

@@ -10,9 +10,7 @@ const requiring = (...conditions: Json[]): string[] =>
     (line) => !line.includes('sentences'),
   )
 
-const refused = test.macro({
-  exec: (t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected),
-})
+const refused = test.macro((t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected))
 
 const at = `${file}: versions[0].requires`
 test(

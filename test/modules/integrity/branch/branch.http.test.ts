@@ -31,10 +31,14 @@ const away = {...provincialPostInput, administration: 'elsewhere', commander: 'à
 async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> {
   const dossier = await bySystem((tx) => lockDocket(tx, id))
   const whose = {...dossier, who: dossier.accused[0] ?? null}
-  const holding = [isSeriousOffence, isCorruptionCase, needsSubcommissionResolution, awaitsGovernorDecision].filter(
-    (holds) => holds(whose),
-  )
-  return [determineProceedingsBasis(whose), ...holding.map(({name}) => name)].join(' ')
+  const checks = {
+    isSerious: isSeriousOffence,
+    isCorruption: isCorruptionCase,
+    needsResolution: needsSubcommissionResolution,
+    awaitsDecision: awaitsGovernorDecision,
+  }
+  const passed = Object.entries(checks).flatMap(([name, check]) => (check(whose) ? name : []))
+  return [determineProceedingsBasis(whose), ...passed].join(' ')
 }
 
 test('a finding by an anti-corruption commission skips screening and inquiry, and a finding of unusual wealth also skips the committeeâ€™s resolution', async (t) => {

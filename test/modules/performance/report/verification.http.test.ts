@@ -29,7 +29,9 @@ test('the governor cannot see a report’s content before it is submitted or aft
     for (const page of among) {
       const {status, text} = await client.getJson(page)
       t.is(status, 200, page)
-      if (/82\.37|3\.47|3\.82|ข้อความร่าง/.test(text)) found.push(page)
+      // The seconds of a timestamp, as in 10:15:13.470Z, can look like one of the scores.
+      const withoutTimes = text.replace(/T[\d:.]+Z/g, '')
+      if (/82\.37|3\.47|3\.82|ข้อความร่าง/.test(withoutTimes)) found.push(page)
     }
     return found
   }
